@@ -2,7 +2,6 @@ package dev.wirecord.kafka.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -22,13 +21,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page of AddOffsetsToTxn on the site of all Kafka APIs. The goldens here leave out what Kafka's schemas say of the
- * fields; where the page's text lies beside the repository, the comparison is with that, to the last character.
+ * Checks the facts of the protocol reference's page for AddOffsetsToTxn v4: bytes, offsets, sizes and types. Field
+ * descriptions are Kafka's text, so they come from the schemas in its jar.
  */
 class SeedTest {
 
@@ -74,8 +73,15 @@ class SeedTest {
     }
 
     @Test
-    void treesAreThePages() {
-        assertEquals(page().trees(), List.of(TextRenderer.render(request), TextRenderer.render(response)));
+    void bytesAreThePages() {
+        // size, API key, version, correlation id, client id, tags; transactional id, producer id, epoch, group id, tags
+        assertEquals(
+                "00000018 0019 0004 00000000 0000 00  01 0000000000000000 0000 01 00".replace(" ", ""),
+                HexFormat.of().formatHex(SmallestMessage.request(registry, API_KEY, VERSION)));
+        // size, correlation id, tags; throttle time, error code, tags
+        assertEquals(
+                "0000000c 00000000 00  00000000 0000 00".replace(" ", ""),
+                HexFormat.of().formatHex(SmallestMessage.response(registry, API_KEY, VERSION)));
     }
 
     @Test
@@ -85,7 +91,6 @@ class SeedTest {
                         "AddOffsetsToTxnRequest v4, request header v2, 28 bytes on the wire",
                         "AddOffsetsToTxnResponse v4, response header v1, 16 bytes on the wire"),
                 List.of(request.title(), response.title()));
-        assertEquals(page().titles(), List.of(request.title(), response.title()));
     }
 
     @Test
@@ -110,14 +115,13 @@ class SeedTest {
                 Response size
                 16 bytes
                 """, facts);
-        assertEquals(page().facts(), facts);
     }
 
     @Test
     void gridsHaveThePagesShape() {
         assertEquals(List.of("0000", "0010"), offsets(ByteGrid.of(request)));
         assertEquals(List.of("0000"), offsets(ByteGrid.of(response)));
-        assertEquals(page().layouts(), List.of(shape(ByteGrid.of(request)), shape(ByteGrid.of(response))));
+        assertEquals(16, ByteGrid.BYTES_PER_ROW);
     }
 
     private static List<String> offsets(ByteGrid grid) {
@@ -126,22 +130,15 @@ class SeedTest {
                 .toList();
     }
 
-    private static String shape(ByteGrid grid) {
-        List<String> columns = IntStream.range(0, ByteGrid.BYTES_PER_ROW)
-                .mapToObj(column -> String.format("%X", column))
-                .toList();
-        return String.join("\n", columns) + "\n" + String.join("\n", offsets(grid)) + "\n";
-    }
-
+    /** The page shows Kafka's schema files without their licence header. */
     @Test
-    void schemasAreThePages() throws JsonProcessingException {
-        List<String> schemas = page().schemas();
-
-        assertEquals(2, schemas.size());
+    void schemasAreThePages() throws IOException {
         assertSameJson(
-                schemas.get(0), SchemaPrinter.print(registry.request(API_KEY).schema()));
+                kafkaSchema("AddOffsetsToTxnRequest"),
+                SchemaPrinter.print(registry.request(API_KEY).schema()));
         assertSameJson(
-                schemas.get(1), SchemaPrinter.print(registry.response(API_KEY).schema()));
+                kafkaSchema("AddOffsetsToTxnResponse"),
+                SchemaPrinter.print(registry.response(API_KEY).schema()));
     }
 
     /** As text, because that of a parsed tree keeps the order of the keys. */
@@ -150,8 +147,9 @@ class SeedTest {
                 JSON.readTree(expected).toPrettyString(), JSON.readTree(actual).toPrettyString());
     }
 
-    private static SeedPage page() {
-        assumeTrue(SeedPage.find().isPresent(), "the page's text is not there");
-        return SeedPage.find().orElseThrow();
+    private static String kafkaSchema(String name) throws IOException {
+        try (InputStream file = SeedTest.class.getResourceAsStream("/common/message/" + name + ".json")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }
