@@ -48,6 +48,7 @@
 
     <!-- Two JVMs with tests run beside each other: threads that collect garbage would only take their cores. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.timeout.mode>disabled_on_debug</test.timeout.mode>
 
     <auto-service.version>1.1.1</auto-service.version>
     <compile-testing.version>0.24.0</compile-testing.version>
@@ -403,6 +404,15 @@
             <!-- Most tests keep one core busy, or wait for a broker. -->
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
+            <properties>
+              <!-- A separate thread, because an interrupt ends neither a deadlock nor a socket read. -->
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default = 5 m
+                junit.jupiter.execution.timeout.mode = ${test.timeout.mode}
+                junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+                junit.jupiter.execution.timeout.threaddump.enabled = true
+              </configurationParameters>
+            </properties>
           </configuration>
         </plugin>
       </plugins>

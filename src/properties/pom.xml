@@ -69,4 +69,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Such a run may exceed the default JUnit timeout. Each case still has its own. -->
+      <id>long-run</id>
+      <activation>
+        <property>
+          <name>properties.seconds</name>
+        </property>
+      </activation>
+      <properties>
+        <test.timeout.mode>disabled</test.timeout.mode>
+      </properties>
+    </profile>
+  </profiles>
 </project>

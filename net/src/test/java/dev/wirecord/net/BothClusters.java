@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.wirecord.oracle.broker.KafkaBroker;
@@ -47,8 +48,10 @@ final class BothClusters implements AfterAllCallback {
 
     /** Runs a program with the real broker, then with the mock. */
     void see(Program program) throws Exception {
-        List<?> expected = program.run(real.bootstrapServers());
-        assertIterableEquals(lines(expected), lines(program.run(mock.address())));
+        List<String> expected = lines(program.run(real.bootstrapServers()));
+        // Programs record exceptions as results, and two client timeouts are no agreement.
+        expected.forEach(line -> assertFalse(line.matches("(?s).*\\bTimeoutException.*"), line));
+        assertIterableEquals(expected, lines(program.run(mock.address())));
     }
 
     /** Runs a program with Kafka's admin client. */

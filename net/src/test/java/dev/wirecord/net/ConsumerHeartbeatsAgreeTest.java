@@ -8,9 +8,14 @@ import dev.wirecord.kafka.OffsetCommitRequest.OffsetCommitRequestTopic;
 import dev.wirecord.kafka.OffsetCommitRequestBuilder;
 import dev.wirecord.kafka.OffsetCommitRequest_OffsetCommitRequestPartitionBuilder;
 import dev.wirecord.kafka.OffsetCommitRequest_OffsetCommitRequestTopicBuilder;
+import dev.wirecord.net.clients.Await;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,11 +57,29 @@ class ConsumerHeartbeatsAgreeTest {
             VersionedCalls calls, String group, int epoch, String... topics) throws Exception {
         ConsumerGroupHeartbeatResponse response =
                 beat(calls, beating(group, "me", epoch).subscribedTopicNames(List.of(topics)));
-        while (response.memberEpoch() == epoch) {
-            Thread.sleep(50);
-            response = beat(calls, beating(group, "me", epoch).topicPartitions(List.of()));
-        }
-        return response;
+        return beatUntil(
+                calls,
+                response,
+                last -> last.memberEpoch() != epoch,
+                current -> beating(group, "me", current).topicPartitions(List.of()));
+    }
+
+    /** Sends heartbeats, each with the member epoch of the previous response, until a response is the expected one. */
+    private static ConsumerGroupHeartbeatResponse beatUntil(
+            VersionedCalls calls,
+            ConsumerGroupHeartbeatResponse first,
+            Predicate<ConsumerGroupHeartbeatResponse> isExpected,
+            IntFunction<ConsumerGroupHeartbeatRequestBuilder> heartbeat)
+            throws Exception {
+        Deque<ConsumerGroupHeartbeatResponse> responses = new ArrayDeque<>(List.of(first));
+        Await.until("the expected heartbeat response", () -> {
+            if (isExpected.test(responses.getLast())) {
+                return true;
+            }
+            responses.add(beat(calls, heartbeat.apply(responses.getLast().memberEpoch())));
+            return false;
+        });
+        return responses.getLast();
     }
 
     @Test
@@ -111,12 +134,11 @@ class ConsumerHeartbeatsAgreeTest {
                     "by-\\R",
                     "by-[a")) {
                 String group = "pattern " + seen.size();
-                ConsumerGroupHeartbeatResponse response =
-                        beat(calls, joining(group, "me").subscribedTopicRegex(pattern));
-                while (response.errorCode() == 0 && hasNothing(response)) {
-                    Thread.sleep(20);
-                    response = beat(calls, beating(group, "me", response.memberEpoch()));
-                }
+                ConsumerGroupHeartbeatResponse response = beatUntil(
+                        calls,
+                        beat(calls, joining(group, "me").subscribedTopicRegex(pattern)),
+                        last -> last.errorCode() != 0 || !hasNothing(last),
+                        epoch -> beating(group, "me", epoch));
                 seen.add(pattern + " " + response.errorCode());
             }
             return seen;

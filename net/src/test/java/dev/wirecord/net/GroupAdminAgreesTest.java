@@ -4,7 +4,7 @@ import dev.wirecord.kafka.ConsumerGroupDescribeRequestBuilder;
 import dev.wirecord.kafka.DeleteGroupsRequestBuilder;
 import dev.wirecord.kafka.DescribeGroupsRequestBuilder;
 import dev.wirecord.kafka.ListGroupsRequestBuilder;
-import java.time.Duration;
+import dev.wirecord.net.clients.Await;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -106,9 +106,7 @@ class GroupAdminAgreesTest {
         DescribeConsumerGroupsOptions operations =
                 new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true);
         member.subscribe(List.of(name));
-        while (member.assignment().size() < 2) {
-            member.poll(Duration.ofMillis(50));
-        }
+        Await.assignment(member, 2);
         member.commitSync(Map.of(partition, new OffsetAndMetadata(0, "a note")));
 
         admin.describeConsumerGroups(List.of(name), operations)

@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.clients.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,8 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of groups see the same with the mock as with a broker of Kafka 4.4.0. */
 class GroupsAgreeTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @RegisterExtension
     private static final BothClusters clusters = new BothClusters();
@@ -118,25 +117,20 @@ class GroupsAgreeTest {
     }
 
     /** Reads until it has so many records. */
-    private static List<String> read(KafkaConsumer<String, String> consumer, int count) {
-        List<String> seen = new ArrayList<>();
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (seen.size() < count && System.nanoTime() < end) {
-            for (ConsumerRecord<String, String> each : consumer.poll(Duration.ofMillis(100))) {
-                seen.add(each.value());
-            }
-        }
-        return seen;
+    private static List<String> read(KafkaConsumer<String, String> consumer, int count) throws Exception {
+        return Await.records(consumer, count).stream()
+                .map(ConsumerRecord::value)
+                .toList();
     }
 
     /** Polls with all members until something is so. */
-    private static void pollUntil(BooleanSupplier condition, Member... members) {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.getAsBoolean() && System.nanoTime() < end) {
+    private static void pollUntil(BooleanSupplier condition, Member... members) throws Exception {
+        Await.until("the expected assignment", () -> {
             for (Member member : members) {
                 member.consumer.poll(Duration.ofMillis(50));
             }
-        }
+            return condition.getAsBoolean();
+        });
     }
 
     private static boolean bothHave(int partitions, Member one, Member two) {
@@ -287,7 +281,7 @@ class GroupsAgreeTest {
                     pollUntil(() -> bothHave(2, one, two), one, two);
                     before = Set.copyOf(two.consumer.assignment());
                 }
-                pollUntil(() -> false, Duration.ofSeconds(1), one);
+                pollFor(Duration.ofSeconds(1), one);
                 seen.add(one.share());
                 try (Member two = new Member(servers, protocol, second)) {
                     two.consumer.subscribe(List.of(topic));
@@ -300,9 +294,10 @@ class GroupsAgreeTest {
         });
     }
 
-    private static void pollUntil(BooleanSupplier condition, Duration atMost, Member... members) {
-        long end = System.nanoTime() + atMost.toNanos();
-        pollUntil(() -> condition.getAsBoolean() || System.nanoTime() > end, members);
+    /** Polls for a fixed time, during which nothing is expected to change. */
+    private static void pollFor(Duration time, Member... members) throws Exception {
+        long end = System.nanoTime() + time.toNanos();
+        pollUntil(() -> System.nanoTime() > end, members);
     }
 
     /** As listener containers do: a record that fails is read again, and nothing comes while the listener is busy. */
@@ -321,7 +316,7 @@ class GroupsAgreeTest {
                 member.consumer.seek(partition, 1);
                 seen.addAll(read(member.consumer, 2));
                 member.consumer.pause(member.consumer.assignment());
-                pollUntil(() -> false, Duration.ofMillis(300), member);
+                pollFor(Duration.ofMillis(300), member);
                 seen.add(member.consumer.position(partition));
                 member.consumer.resume(member.consumer.paused());
                 seen.addAll(read(member.consumer, 1));

@@ -11,6 +11,7 @@ import dev.wirecord.kafka.DescribeClusterResponseBuilder;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.io.DataInputStream;
@@ -22,7 +23,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -239,15 +239,10 @@ class KafkaProxyTest {
     }
 
     /** What the topic holds to its end, read as a member of a group, so that the coordinator's address counts, too. */
-    private List<String> consume(String topic) {
+    private List<String> consume(String topic) throws Exception {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = consumer(topic)) {
-            long end = System.nanoTime() + LIMIT.toNanos();
-            while (values.isEmpty() && System.nanoTime() < end) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                    values.add(record.value());
-                }
-            }
+            Await.records(consumer, 1).forEach(record -> values.add(record.value()));
             // A second copy would come with the first, or with the next poll.
             consumer.poll(Duration.ofMillis(500)).forEach(record -> values.add(record.value()));
         }

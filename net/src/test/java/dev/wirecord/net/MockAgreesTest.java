@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.clients.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,16 +50,13 @@ class MockAgreesTest {
     }
 
     /** Reads a partition from the beginning until it has so many records. */
-    private static List<String> read(String servers, String topic, int count, Map<String, ?> options) {
+    private static List<String> read(String servers, String topic, int count, Map<String, ?> options) throws Exception {
         List<String> seen = new ArrayList<>();
         TopicPartition partition = new TopicPartition(topic, 0);
         try (KafkaConsumer<String, String> consumer = consumer(servers, options)) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long end = System.nanoTime() + LIMIT.toNanos();
-            while (seen.size() < count && System.nanoTime() < end) {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> seen.add(describe(record)));
-            }
+            Await.records(consumer, count).forEach(record -> seen.add(describe(record)));
             seen.add("position " + consumer.position(partition));
         }
         return seen;
@@ -252,7 +250,7 @@ class MockAgreesTest {
                 seen.add(consumer.poll(Duration.ofSeconds(1)).count());
                 long start = System.nanoTime();
                 Future<RecordMetadata> unused = producer.send(new ProducerRecord<>("waiting", 0, 1L, "key", "value"));
-                consumer.poll(LIMIT).forEach(record -> seen.add(describe(record)));
+                Await.records(consumer, 1).forEach(record -> seen.add(describe(record)));
                 seen.add(System.nanoTime() - start < Duration.ofSeconds(7).toNanos() ? "at once" : "late");
                 return seen;
             }
@@ -272,10 +270,10 @@ class MockAgreesTest {
                 try (KafkaConsumer<String, String> consumer = consumer(servers, Map.of("auto.offset.reset", policy))) {
                     consumer.assign(List.of(partition));
                     consumer.seek(partition, 17);
-                    long end = System.nanoTime() + LIMIT.toNanos();
-                    while (consumer.position(partition) == 17 && System.nanoTime() < end) {
+                    Await.until("the offset reset", () -> {
                         consumer.poll(Duration.ofMillis(300));
-                    }
+                        return consumer.position(partition) != 17;
+                    });
                     seen.add(consumer.position(partition));
                 } catch (RuntimeException e) {
                     seen.add(error(e));

@@ -11,6 +11,7 @@ import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatchBuilder;
 import java.time.Duration;
@@ -115,7 +116,7 @@ class MockBrokerTest {
     }
 
     @Test
-    void aConsumerFollowsTheLeader() {
+    void aConsumerFollowsTheLeader() throws Exception {
         MockTopic topic = kafka.topic("moves").create(1).add("key", "one");
         TopicPartition partition = new TopicPartition("moves", 0);
         List<String> seen = new ArrayList<>();
@@ -131,9 +132,7 @@ class MockBrokerTest {
             consumer.poll(LIMIT).forEach(record -> seen.add(record.value()));
             kafka.stopBroker(2);
             topic.add("key", "three");
-            while (seen.size() < 3) {
-                consumer.poll(LIMIT).forEach(record -> seen.add(record.value()));
-            }
+            Await.records(consumer, 3 - seen.size()).forEach(record -> seen.add(record.value()));
         }
 
         assertEquals(List.of("one", "two", "three"), seen);

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Transactions look the same with the mock as with a broker of Kafka 4.4.0. */
 class MockTransactionsAgreeTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-
     @RegisterExtension
     private static final BothClusters clusters = new BothClusters();
 
@@ -51,11 +49,11 @@ class MockTransactionsAgreeTest {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             seen.add("end " + consumer.endOffsets(List.of(partition)).get(partition));
-            long limit = System.nanoTime() + LIMIT.toNanos();
-            while (consumer.position(partition) < end && System.nanoTime() < limit) {
+            Await.until("position " + end + " of " + partition, () -> {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> seen.add(record.offset() + " " + record.value()));
-            }
+                return consumer.position(partition) >= end;
+            });
             seen.add("position " + consumer.position(partition));
         }
         return seen;

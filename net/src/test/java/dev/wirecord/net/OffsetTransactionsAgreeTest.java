@@ -4,7 +4,6 @@ import dev.wirecord.kafka.TxnOffsetCommitRequestBuilder;
 import dev.wirecord.kafka.TxnOffsetCommitRequest_TxnOffsetCommitRequestPartitionBuilder;
 import dev.wirecord.kafka.TxnOffsetCommitRequest_TxnOffsetCommitRequestTopicBuilder;
 import dev.wirecord.net.clients.Await;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +60,7 @@ class OffsetTransactionsAgreeTest {
                             new StringDeserializer(),
                             new StringDeserializer())) {
                 consumer.subscribe(List.of(name));
-                while (consumer.assignment().isEmpty()) {
-                    consumer.poll(Duration.ofMillis(50));
-                }
+                Await.assignment(consumer, 1);
                 producer.initTransactions();
                 producer.beginTransaction();
                 producer.sendOffsetsToTransaction(

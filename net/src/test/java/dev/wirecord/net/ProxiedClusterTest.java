@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -216,7 +217,7 @@ class ProxiedClusterTest {
     }
 
     /** All values of a topic, in their order, each as often as it is there. */
-    private List<Integer> consume(String topic, int count) {
+    private List<Integer> consume(String topic, int count) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", proxy.address(), "auto.offset.reset", "earliest");
         List<Integer> values = new ArrayList<>();
         try (KafkaConsumer<Integer, Integer> consumer =
@@ -226,10 +227,7 @@ class ProxiedClusterTest {
                 partitions.add(new TopicPartition(topic, i));
             }
             consumer.assign(partitions);
-            long limit = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (values.size() < count && System.nanoTime() < limit) {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
-            }
+            Await.records(consumer, count).forEach(record -> values.add(record.value()));
             // A second copy would come with the next poll.
             consumer.poll(Duration.ofMillis(500)).forEach(record -> values.add(record.value()));
         }

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -34,8 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Members of share groups see the same with the mock as with a broker of Kafka 4.4.0. */
 class ShareGroupsAgreeTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Brokers want the ids of members to be those of Kafka's Uuid. */
     private static final String ME = "DBuLHSCsTZaFnuZhvCr4Wg";
@@ -60,23 +59,21 @@ class ShareGroupsAgreeTest {
     }
 
     /** Share groups begin at the end of a topic, so this writes records until one arrives. */
-    private static void begin(String servers, String topic, KafkaShareConsumer<String, String> consumer) {
-        long end = System.nanoTime() + LIMIT.toNanos();
+    private static void begin(String servers, String topic, KafkaShareConsumer<String, String> consumer)
+            throws Exception {
         consumer.subscribe(List.of(topic));
-        boolean hasBegun = false;
-        while (!hasBegun && System.nanoTime() < end) {
+        Await.until("the first record of " + topic, () -> {
             produce(servers, topic, -1, 0);
-            for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                consumer.acknowledge(record, AcknowledgeType.ACCEPT);
-                hasBegun = true;
-            }
-        }
+            ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(200));
+            records.forEach(record -> consumer.acknowledge(record, AcknowledgeType.ACCEPT));
+            return !records.isEmpty();
+        });
     }
 
-    private static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> consumer) {
-        long end = System.nanoTime() + LIMIT.toNanos();
+    private static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> consumer)
+            throws Exception {
         List<ConsumerRecord<String, String>> found = new ArrayList<>();
-        while (found.isEmpty() && System.nanoTime() < end) {
+        Await.until("records", () -> {
             for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
                 if (record.value().equals("-1")) {
                     consumer.acknowledge(record, AcknowledgeType.ACCEPT);
@@ -84,7 +81,8 @@ class ShareGroupsAgreeTest {
                     found.add(record);
                 }
             }
-        }
+            return !found.isEmpty();
+        });
         return found;
     }
 

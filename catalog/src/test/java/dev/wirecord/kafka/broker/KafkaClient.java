@@ -1,5 +1,7 @@
 package dev.wirecord.kafka.broker;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +62,8 @@ final class KafkaClient {
             long end = consumer.endOffsets(List.of(partition)).get(partition);
             List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
             long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (consumer.position(partition) < end && System.nanoTime() < deadline) {
+            while (consumer.position(partition) < end) {
+                assertTrue(System.nanoTime() < deadline, "Timed out waiting for offset " + end + " of " + topic);
                 consumer.poll(POLL).forEach(records::add);
             }
             return records;

@@ -1,6 +1,7 @@
 package dev.wirecord.kafka.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
@@ -98,7 +99,8 @@ final class WirecordClient implements AutoCloseable {
     /** The same once that offset is there: a transaction has ended before its marker is in the log. */
     Records fetchUpTo(long offset, String topic) throws IOException, InterruptedException {
         Records records = fetch(topic);
-        for (int i = 0; i < ATTEMPTS && lastOffset(records) < offset; i++) {
+        for (int i = 0; lastOffset(records) < offset; i++) {
+            assertTrue(i < ATTEMPTS, "Timed out waiting for offset " + offset + " of " + topic);
             Thread.sleep(PAUSE_MILLIS);
             records = fetch(topic);
         }
@@ -193,7 +195,8 @@ final class WirecordClient implements AutoCloseable {
     private <R> R send(KafkaRequest<R> request, int version, ToIntFunction<R> errorCode)
             throws IOException, InterruptedException {
         R response = connection.send(request, version);
-        for (int i = 0; i < ATTEMPTS && NOT_YET.contains((short) errorCode.applyAsInt(response)); i++) {
+        for (int i = 0; NOT_YET.contains((short) errorCode.applyAsInt(response)); i++) {
+            assertTrue(i < ATTEMPTS, "Timed out retrying error " + errorCode.applyAsInt(response));
             Thread.sleep(PAUSE_MILLIS);
             response = connection.send(request, version);
         }

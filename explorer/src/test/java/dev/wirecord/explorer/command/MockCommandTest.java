@@ -93,7 +93,8 @@ class MockCommandTest {
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(new TopicPartition("orders", 0)));
             long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (values.size() < 2 && System.nanoTime() < end) {
+            while (values.size() < 2) {
+                assertTrue(System.nanoTime() < end, "Timed out waiting for 2 records");
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
             }
         }

@@ -3,6 +3,7 @@ package dev.wirecord.net.clients;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -11,6 +12,8 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -20,6 +23,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public final class Await {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final ConfigResource MARKER = new ConfigResource(ConfigResource.Type.TOPIC, "marker");
 
     /** Something that a broker will do. */
@@ -87,12 +91,35 @@ public final class Await {
                         .allMatch(each -> each.members().isEmpty()));
     }
 
-    /** Waits until something is so, which the error names if it takes a minute. */
+    /** Polls until at least {@code count} records have arrived, and returns them. */
+    public static <K, V> List<ConsumerRecord<K, V>> records(Consumer<K, V> consumer, int count) throws Exception {
+        List<ConsumerRecord<K, V>> records = new ArrayList<>();
+        until(count + " records", () -> {
+            consumer.poll(POLL).forEach(records::add);
+            return records.size() >= count;
+        });
+        return records;
+    }
+
+    /** Polls until the consumer is assigned at least {@code count} partitions. */
+    public static void assignment(Consumer<?, ?> consumer, int count) throws Exception {
+        until(count + " assigned partitions", () -> {
+            consumer.poll(POLL);
+            return consumer.assignment().size() >= count;
+        });
+    }
+
+    /** Waits until the condition holds, and fails the test after a minute. */
     public static void until(String what, Condition condition) throws Exception {
-        long end = System.nanoTime() + LIMIT.toNanos();
+        until(what, LIMIT, condition);
+    }
+
+    static void until(String what, Duration timeout, Condition condition) throws Exception {
+        long end = System.nanoTime() + timeout.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() > end) {
-                throw new IllegalStateException("Waited in vain for " + what);
+                // An Error, because comparisons record exceptions as results: two timeouts would be equal.
+                throw new AssertionError("Timed out after " + timeout + " waiting for " + what);
             }
             Thread.sleep(5);
         }

@@ -2,7 +2,6 @@ package dev.wirecord.net.clients;
 
 import static java.util.Objects.requireNonNull;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,8 +30,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * They use only what clients of 3.9 have, too.
  */
 public final class Programs {
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private Programs() {}
 
@@ -149,17 +146,17 @@ public final class Programs {
     }
 
     /** Why a question fails, once it does: a broker hears a little later than its controller that a topic is gone. */
-    private static String awaitFailure(Supplier<KafkaFuture<?>> question) throws InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (System.nanoTime() < end) {
+    private static String awaitFailure(Supplier<KafkaFuture<?>> question) throws Exception {
+        List<String> failures = new ArrayList<>();
+        Await.until("the request to fail", () -> {
             try {
                 question.get().get();
-                Thread.sleep(10);
             } catch (ExecutionException e) {
-                return requireNonNull(e.getCause()).getClass().getSimpleName();
+                failures.add(requireNonNull(e.getCause()).getClass().getSimpleName());
             }
-        }
-        return "no failure";
+            return !failures.isEmpty();
+        });
+        return failures.get(0);
     }
 
     private static void createTopic(String cluster, String topic) throws Exception {
@@ -168,7 +165,8 @@ public final class Programs {
         }
     }
 
-    private static List<String> read(String cluster, String topic, int count, Map<String, Object> more) {
+    private static List<String> read(String cluster, String topic, int count, Map<String, Object> more)
+            throws Exception {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = consumer(cluster, more)) {
             Collection<TopicPartition> partitions = List.of(new TopicPartition(topic, 0));
@@ -178,12 +176,8 @@ public final class Programs {
         return values;
     }
 
-    private static void poll(KafkaConsumer<String, String> consumer, int count, List<String> values) {
-        int before = values.size();
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (values.size() - before < count && System.nanoTime() < end) {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-        }
+    private static void poll(KafkaConsumer<String, String> consumer, int count, List<String> values) throws Exception {
+        Await.records(consumer, count).forEach(record -> values.add(record.value()));
     }
 
     private static KafkaProducer<String, String> producer(String cluster, Map<String, Object> more) {

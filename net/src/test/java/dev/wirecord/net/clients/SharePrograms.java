@@ -17,8 +17,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** What only clients from 4.2 on do. */
 public final class SharePrograms {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-
     private SharePrograms() {}
 
     /** Reads and acknowledges as the member of a share group (KIP-932). */
@@ -41,10 +39,10 @@ public final class SharePrograms {
         try (KafkaShareConsumer<String, String> consumer =
                 new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
-            long end = System.nanoTime() + LIMIT.toNanos();
-            while (seen.isEmpty() && System.nanoTime() < end) {
+            Await.until("a record of " + topic, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> seen.add(record.value()));
-            }
+                return !seen.isEmpty();
+            });
             consumer.commitSync();
         }
         return seen.toString();
