@@ -22,10 +22,10 @@
   </properties>
 
   <dependencies>
+    <!-- Compile scope: javac needs the annotations of the records to compile any program that uses them. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>

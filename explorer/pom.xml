@@ -21,12 +21,6 @@
   </properties>
 
   <dependencies>
-    <!-- Javac warns where it meets a class whose annotations it cannot see. -->
-    <dependency>
-      <groupId>dev.wirecord</groupId>
-      <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-runtime</artifactId>

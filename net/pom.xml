@@ -24,11 +24,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>
-      <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-runtime</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,3 @@
+module org.example.cluster {
+    requires dev.wirecord.net;
+}

@@ -1,0 +1,33 @@
+package org.example.cluster;
+
+import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
+import java.util.Map;
+
+/** Uses wirecord-net as its only dependency. SCRAM makes it load the transitive modules, too. */
+public final class Main {
+
+    private Main() {}
+
+    public static void main(String[] arguments) {
+        try (MockBroker kafka = MockBroker.builder()
+                        .sasl(SaslUsers.of(Map.of("alice", "secret")))
+                        .start();
+                KafkaConnection connection = KafkaConnection.to(kafka.address())
+                        .sasl(SaslLogin.scramSha256("alice", "secret"))
+                        .open()) {
+            kafka.topic("orders").create(3);
+            MetadataResponse response = connection
+                    .send(new MetadataRequestBuilder().topics(null).build())
+                    .join();
+            response.topics().stream()
+                    .filter(topic -> !topic.isInternal())
+                    .forEach(topic -> System.out.println(
+                            topic.name() + " has " + topic.partitions().size() + " partitions"));
+        }
+    }
+}
