@@ -1,9 +1,5 @@
 package dev.wirecord.explorer.browser;
 
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,12 +45,11 @@ final class Browser {
     }
 
     private static Browser open() {
-        List<String> programs = programs();
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         logs.enable(LogType.PERFORMANCE, Level.ALL);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary(programs.get(0));
+        options.setBinary(InstalledBrowser.binary());
         options.addArguments(
                 "--headless=new",
                 "--disable-gpu",
@@ -66,29 +61,10 @@ final class Browser {
         }
         options.setCapability("goog:loggingPrefs", logs);
         ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(new File(programs.get(1)))
+                .usingDriverExecutable(InstalledBrowser.driver())
                 .usingAnyFreePort()
                 .build();
         return new Browser(new ChromeDriver(service, options));
-    }
-
-    /** The browser and its driver; the script installs them where they are missing. */
-    private static List<String> programs() {
-        try {
-            Process script = new ProcessBuilder("src/test/bin/browser")
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            String paths = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (script.waitFor() != 0) {
-                throw new IllegalStateException("no browser, see the output of src/test/bin/browser above");
-            }
-            List<String> lines = paths.lines().toList();
-            return lines.subList(lines.size() - 2, lines.size());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Opens a page of a folder. */

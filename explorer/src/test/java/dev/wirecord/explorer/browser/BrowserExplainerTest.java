@@ -41,9 +41,11 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** The explainer in Chromium, on a page that is opened as a file, against the one that runs here. */
+@ExtendWith(InstalledBrowser.class)
 class BrowserExplainerTest {
 
     /** What a page has to load before it explains anything, compressed as servers send it. */

@@ -11,6 +11,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that finds Chromium, on machines made up for it: nothing is on their path but what a test puts there. */
 class BrowserScriptTest {
@@ -23,7 +26,7 @@ class BrowserScriptTest {
     @BeforeEach
     void addUser() throws IOException {
         program("id", "echo 0");
-        program("env", "while [ \"${1#*=}\" != \"$1\" ]; do shift; done; \"$@\"");
+        program("grep", "exit 0");
     }
 
     private void program(String name, String script) throws IOException {
@@ -35,6 +38,7 @@ class BrowserScriptTest {
     private String run() throws IOException, InterruptedException {
         ProcessBuilder script = new ProcessBuilder("/bin/bash", "src/test/bin/browser").redirectErrorStream(true);
         script.environment().put("PATH", machine.toString());
+        script.environment().put("CHROME_BIN", machine.resolve("my chrome").toString());
         Process process = script.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         status = process.waitFor();
@@ -69,7 +73,29 @@ class BrowserScriptTest {
 
     @Test
     void withoutAnyWayItFailsWithASentence() throws Exception {
-        assertTrue(run().startsWith("The tests of the pages need chromium and chromedriver on the PATH."));
+        assertTrue(run().startsWith("Browser tests need Chrome or Chromium"));
+        assertEquals(1, status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"google-chrome", "chromium-browser", "my chrome"})
+    void findsOtherInstalledBrowsers(String name) throws Exception {
+        program(name, "");
+        program("chromedriver", "");
+
+        assertEquals(machine.resolve(name) + "\n" + machine.resolve("chromedriver") + "\n", run());
+        assertEquals(0, status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"id, echo 1000", "grep, exit 1"})
+    void installsOnlyAsRootOnDebian(String name, String script) throws Exception {
+        program(name, script);
+        program("sudo", "echo must not run");
+        program("apt-get", "echo must not run");
+
+        String output = run();
+        assertTrue(output.startsWith("Browser tests need"), output);
         assertEquals(1, status);
     }
 

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What changed between two versions. */
+@ExtendWith(InstalledBrowser.class)
 class ComparisonTest {
 
     private static final Browser browser = Browser.shared();

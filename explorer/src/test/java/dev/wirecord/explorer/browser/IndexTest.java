@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** The list of all APIs, and finding one in it. */
+@ExtendWith(InstalledBrowser.class)
 class IndexTest {
 
     private static final Browser browser = Browser.shared();

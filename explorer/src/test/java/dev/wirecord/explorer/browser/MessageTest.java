@@ -12,6 +12,7 @@ import dev.wirecord.explorer.input.InputException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The page of one version, whose bytes, rows and lines show each other. */
+@ExtendWith(InstalledBrowser.class)
 class MessageTest {
 
     private static final Browser browser = Browser.shared();
