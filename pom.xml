@@ -41,10 +41,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Modules with packages from after the first release say ${error-prone} here; for others it repeats an argument. -->
-    <checks>-XDcompilePolicy=simple</checks>
-    <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:${unchecked} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone>
-    <unchecked>.*/target/.*|.*/dev/wirecord/((codec|compression|error|explain|frame|io|record|schema|type|walk)/)?[^/]+</unchecked>
+    <!-- Error Prone and NullAway check everything except generated sources and the files in .mvn/unchecked.properties. -->
+    <unchecked.directories>target/generated-[^/]+</unchecked.directories>
+    <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/((${unchecked.directories})/.*|java/(${unchecked.files})[.]java) -Xep:NullAway:ERROR</error-prone>
+    <checks.main>${error-prone} -XepOpt:NullAway:AnnotatedPackages=dev.wirecord -XepOpt:NullAway:UnannotatedSubPackages=dev.wirecord.kafka,dev.wirecord.explorer.template -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,org.openjdk.jmh.annotations.Param -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:UnannotatedClasses=${unchecked.classes}</checks.main>
+    <checks.test>${error-prone} -XepOpt:NullAway:OnlyNullMarked=true</checks.test>
 
     <!-- Two JVMs with tests run beside each other: threads that collect garbage would only take their cores. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
@@ -390,9 +391,26 @@
               <!-- Error Prone needs both. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${checks}</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>${checks.main}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>${checks.test}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -418,6 +436,45 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.2.1</version>
+        <executions>
+          <execution>
+            <id>unchecked-classes</id>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <phase>validate</phase>
+            <configuration>
+              <files>
+                <file>${maven.multiModuleProjectDirectory}/.mvn/unchecked.properties</file>
+              </files>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- NullAway takes class names, Error Prone a regular expression for paths, in which the dots match the slashes. -->
+            <id>unchecked-files</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <phase>initialize</phase>
+            <configuration>
+              <name>unchecked.files</name>
+              <value>${unchecked.classes}</value>
+              <regex>,</regex>
+              <replacement>|</replacement>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -457,7 +514,9 @@
         </property>
       </activation>
       <properties>
-        <error-prone>-XDcompilePolicy=simple</error-prone>
+        <!-- An argument cannot be empty, so these repeat another one. -->
+        <checks.main>-XDcompilePolicy=simple</checks.main>
+        <checks.test>-XDcompilePolicy=simple</checks.test>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>

@@ -17,8 +17,6 @@
   <properties>
     <schemas>${project.build.directory}/schemas</schemas>
     <older-kafka>${project.build.directory}/older-kafka</older-kafka>
-    <!-- Of the tests, only this package is newer than the first release. -->
-    <unchecked>.*/target/.*|.*/dev/wirecord/kafka/(?!conversation/).*</unchecked>
   </properties>
 
   <dependencies>
@@ -197,7 +195,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
@@ -221,20 +219,7 @@
             <id>default-testCompile</id>
             <configuration>
               <useModulePath>false</useModulePath>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <arg>${error-prone}</arg>
                 <arg>-Awirecord.schemas=${older-kafka}/schemas</arg>
                 <arg>-Awirecord.provider=dev.wirecord.kafka.older.KafkaCodecs</arg>
               </compilerArgs>

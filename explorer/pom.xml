@@ -14,12 +14,6 @@
   <name>Wirecord explorer</name>
   <description>The wirecord command and the web pages that explain Kafka's messages.</description>
 
-  <properties>
-    <checks>${error-prone}</checks>
-    <!-- Only these packages are newer than the first release. -->
-    <unchecked>.*/target/.*|.*/dev/wirecord/explorer/(?!(conversation|facts|find|mock|older|schemas|send|storage|text|timeline)/).*</unchecked>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>

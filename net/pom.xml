@@ -15,7 +15,6 @@
   <description>Connections that speak Kafka's protocol: typed calls to a broker, and a server, a proxy and a mock cluster with rules.</description>
 
   <properties>
-    <checks>${error-prone}</checks>
     <!-- The last clients before 4.0, which speak older versions. -->
     <older-clients.version>3.9.1</older-clients.version>
     <older-clients>${project.build.directory}/older-clients</older-clients>

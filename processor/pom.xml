@@ -48,11 +48,11 @@
       <artifactId>compile-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What users may have on their class path, and the processor knows by name. -->
+    <!-- For NullAway, and for tests of users who have it on their class path. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <!-- Gradle's wrappers of processors say whether ours are as incremental as they declare. It needs nothing else for
          that. -->

@@ -14,10 +14,6 @@
   <name>Wirecord runtime</name>
   <description>What programs run: registry, bytes, headers, frames, record batches.</description>
 
-  <properties>
-    <checks>${error-prone}</checks>
-  </properties>
-
   <dependencies>
     <!-- Annotations for NullAway. Programs need them neither to compile nor to run. -->
     <dependency>

@@ -16,7 +16,6 @@
   <description>What programs rely on, written down, and a program of the first release that must go on working.</description>
 
   <properties>
-    <checks>${error-prone}</checks>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -15,12 +15,6 @@
   <name>Wirecord benchmarks</name>
   <description>Measures codecs against kafka-clients and against codecs written by hand. Never shipped.</description>
 
-  <properties>
-    <checks>${error-prone}</checks>
-    <!-- Only this package is newer than the first release. -->
-    <unchecked>.*/target/.*|.*/dev/wirecord/jmh/(?!call/).*</unchecked>
-  </properties>
-
   <dependencies>
     <!-- Javac warns where it meets a class whose annotations it cannot see. -->
     <dependency>

@@ -52,7 +52,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>

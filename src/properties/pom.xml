@@ -16,7 +16,6 @@
   <description>What holds for any input, tried on valid ones that were changed. Never shipped.</description>
 
   <properties>
-    <checks>${error-prone}</checks>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

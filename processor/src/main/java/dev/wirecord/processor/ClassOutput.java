@@ -1,5 +1,7 @@
 package dev.wirecord.processor;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,7 +37,9 @@ final class ClassOutput {
         this.environment = environment;
         this.folder = uri(processor)
                 .filter(uri -> "file".equals(uri.getScheme()))
-                .map(uri -> Path.of(uri).getParent().getParent().getParent());
+                .map(uri -> Path.of(uri).getParent())
+                .map(Path::getParent)
+                .map(Path::getParent);
     }
 
     private Optional<URI> uri(Class<?> processor) {
@@ -75,7 +79,7 @@ final class ClassOutput {
     boolean isOfTests() {
         return folder.filter(path -> path.getParent() != null)
                 .filter(path -> path.getFileName().toString().matches("tests?([^a-z].*)?|testFixtures|.*Tests?")
-                        || path.getParent().endsWith("out/test"))
+                        || requireNonNull(path.getParent()).endsWith("out/test"))
                 .isPresent();
     }
 

@@ -26,6 +26,7 @@ public final class ClosingProcessor extends AbstractProcessor {
     }
 
     @Override
+    @SuppressWarnings("DoNotClaimAnnotations") // -Xlint:processing warns about unclaimed annotations
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         return !OtherProcessors.follow(ClosingProcessor.class);
     }

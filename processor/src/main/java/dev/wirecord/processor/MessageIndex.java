@@ -1,5 +1,7 @@
 package dev.wirecord.processor;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 import dev.wirecord.annotation.KafkaMessage;
@@ -60,7 +62,7 @@ final class MessageIndex {
     }
 
     private boolean isThere(TypeElement type) {
-        String source = sources.get(type.toString());
+        String source = requireNonNull(sources.get(type.toString()));
         return type.getAnnotation(KafkaMessage.class) != null
                 && output.has(type)
                 && (source.isEmpty()

@@ -22,8 +22,6 @@ import javax.tools.Diagnostic;
 public final class OpeningProcessor extends AbstractProcessor {
 
     private static final String ANNOTATIONS = "dev.wirecord.annotation.";
-    private static final String INCOMPLETE = "[ProcessorPath] The processor path has wirecord-processor without %s. "
-            + "Add what is missing, or have Maven or Gradle resolve wirecord-processor, which brings it.";
 
     /**
      * What the other processors cannot run without.
@@ -91,6 +89,7 @@ public final class OpeningProcessor extends AbstractProcessor {
     }
 
     @Override
+    @SuppressWarnings("DoNotClaimAnnotations") // keeps javac from loading processors whose libraries are missing
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         List<String> missing = LIBRARIES.stream()
                 .filter(library -> library.isUsed(annotations) && library.isMissing())
@@ -103,7 +102,12 @@ public final class OpeningProcessor extends AbstractProcessor {
             // No Problem, which are about sources: this has no place in one.
             processingEnv
                     .getMessager()
-                    .printMessage(Diagnostic.Kind.ERROR, String.format(INCOMPLETE, String.join(", ", missing)));
+                    .printMessage(
+                            Diagnostic.Kind.ERROR,
+                            String.format(
+                                    "[ProcessorPath] The processor path has wirecord-processor without %s. "
+                                            + "Add what is missing, or have Maven or Gradle resolve wirecord-processor, which brings it.",
+                                    String.join(", ", missing)));
         }
         return true;
     }

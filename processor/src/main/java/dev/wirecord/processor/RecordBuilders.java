@@ -1,5 +1,7 @@
 package dev.wirecord.processor;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.processor.model.StructModel;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -41,7 +43,9 @@ final class RecordBuilders {
     private boolean isFrom(ExecutableElement method, TypeElement record) {
         return method.getSimpleName().contentEquals("from")
                 && method.getModifiers().containsAll(Set.of(Modifier.PUBLIC, Modifier.STATIC))
-                && isSame(method.getReturnType(), method.getEnclosingElement().asType())
+                && isSame(
+                        method.getReturnType(),
+                        requireNonNull(method.getEnclosingElement()).asType())
                 && method.getParameters().size() == 1
                 && isSame(method.getParameters().get(0).asType(), record.asType());
     }

@@ -140,7 +140,7 @@ class DroppedValuesTest {
             Object builder = requests.getMethod(request).invoke(null);
             return builder.getClass().getMethod("build").invoke(builder);
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
+            throw new LinkageError(e.getMessage(), e);
         }
     }
 }

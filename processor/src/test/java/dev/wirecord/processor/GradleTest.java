@@ -61,7 +61,7 @@ class GradleTest {
 
     private static Map<String, String> kinds() {
         Map<String, String> kinds = new TreeMap<>();
-        Folders.text(DECLARED).lines().forEach(line -> kinds.put(line.split(",")[0], line.split(",")[1]));
+        Folders.text(DECLARED).lines().forEach(line -> kinds.put(line.split(",", -1)[0], line.split(",", -1)[1]));
         return kinds;
     }
 

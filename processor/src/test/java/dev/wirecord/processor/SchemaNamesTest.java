@@ -38,7 +38,7 @@ class SchemaNamesTest {
     })
     void theRecordGivesWay(String messages, String classes) throws IOException {
         int number = 0;
-        for (String message : messages.split(" ")) {
+        for (String message : messages.split(" ", -1)) {
             Files.writeString(
                     folder.resolve(number++ + ".json"),
                     "{\"type\": \"data\", \"name\": \"" + message

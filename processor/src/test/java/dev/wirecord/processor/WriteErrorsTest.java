@@ -139,7 +139,7 @@ class WriteErrorsTest {
             return assertThrows(
                     KafkaCodecException.class, () -> codec.at(version).encode(message));
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
+            throw new LinkageError(e.getMessage(), e);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the field at which writing failed, by reading what was written as the schema says, up to its end. Paths are those
@@ -23,7 +24,7 @@ final class FieldFinder {
     private static final Pattern CHECK = Pattern.compile("require(\\w*)Representable");
 
     /** A part of a path, and the struct that begins there, or null. */
-    private record Step(String text, StructSchema struct) {}
+    private record Step(String text, @Nullable StructSchema struct) {}
 
     private final MessageSchema message;
     private final int version;
@@ -43,7 +44,8 @@ final class FieldFinder {
      *
      * @param field the component that the error names, or null
      */
-    static <T> String find(RuntimeException error, String field, MessageCodec<T> codec, int version, T value) {
+    static <T> @Nullable String find(
+            RuntimeException error, String field, MessageCodec<T> codec, int version, T value) {
         WrittenPart written = value == null ? null : WrittenPart.of(codec, value, version);
         if (written == null) {
             return null;
@@ -63,7 +65,7 @@ final class FieldFinder {
     }
 
     /** The struct whose values were refused, empty for the message itself; null when the codec was not generated. */
-    private static String refusedStruct(RuntimeException error, MessageCodec<?> codec) {
+    private static @Nullable String refusedStruct(RuntimeException error, MessageCodec<?> codec) {
         for (StackTraceElement frame : error.getStackTrace()) {
             Matcher check = CHECK.matcher(frame.getMethodName());
             if (frame.getClassName().equals(codec.getClass().getName()) && check.matches()) {
@@ -73,7 +75,7 @@ final class FieldFinder {
         return null;
     }
 
-    private String path(String struct, String field) {
+    private @Nullable String path(String struct, String field) {
         if (struct.isEmpty()) {
             return field;
         }
@@ -87,6 +89,7 @@ final class FieldFinder {
     }
 
     /** The path down to that step. */
+    @SuppressWarnings("ReferenceEquality") // a path can contain equal steps
     private String path(Step last) {
         StringBuilder path = new StringBuilder();
         for (Step step : steps) {
@@ -141,10 +144,11 @@ final class FieldFinder {
             return true;
         }
         FieldType element = array.element();
+        StructSchema struct = element instanceof StructSchema schema ? schema : null;
         int count = length(compact, Integer.BYTES);
         for (int i = 0; i < count; i++) {
-            if (element instanceof StructSchema struct ? endsIn(struct) : endsIn((ScalarType) element, compact)) {
-                return begin(new Step("[" + i + "]", element instanceof StructSchema struct ? struct : null));
+            if (struct != null ? endsIn(struct) : endsIn((ScalarType) element, compact)) {
+                return begin(new Step("[" + i + "]", struct));
             }
         }
         return false;
@@ -192,7 +196,7 @@ final class FieldFinder {
         return false;
     }
 
-    private FieldSchema known(StructSchema struct, int tag) {
+    private @Nullable FieldSchema known(StructSchema struct, int tag) {
         return struct.fields().stream()
                 .filter(field -> field.isTagged(version) && field.tag() == tag)
                 .findFirst()

@@ -52,7 +52,7 @@ final class VersionChoice<T> {
             Versions nullable = field.nullable().intersect(present);
             boolean lacksField = !present.isNone() && !present.contains(version);
             boolean lacksNull = !nullable.isNone() && !nullable.contains(version);
-            if (lacksField || lacksNull || field.struct() != null && !hasAll(field.struct(), present, version)) {
+            if (lacksField || lacksNull || (field.struct() != null && !hasAll(field.struct(), present, version))) {
                 return false;
             }
         }
@@ -65,7 +65,7 @@ final class VersionChoice<T> {
             Versions present = field.versions().intersect(versions);
             boolean isDropped = field.ignorable() && !present.isNone() && !present.contains(version);
             boolean isWithin = field.struct() != null && present.contains(version);
-            if (isDropped || isWithin && mayDrop(field.struct(), present, version)) {
+            if (isDropped || (isWithin && mayDrop(field.struct(), present, version))) {
                 return true;
             }
         }

@@ -1,7 +1,10 @@
 package dev.wirecord.codec;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.io.ByteWriter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a codec had written of a message when it failed. The message is written twice more, over different bytes: those that
@@ -33,18 +36,18 @@ final class WrittenPart {
     }
 
     /** Writes the message until it fails as it did before. Null when it is too large for that. */
-    static <T> WrittenPart of(MessageCodec<T> codec, T message, int version) {
+    static <T> @Nullable WrittenPart of(MessageCodec<T> codec, T message, int version) {
         for (int room = LEAST_ROOM; room <= MOST_ROOM; room *= 4) {
             byte[] bytes = write(codec, message, version, room, (byte) 0);
             if (bytes != null) {
-                return new WrittenPart(bytes, write(codec, message, version, room, (byte) -1));
+                return new WrittenPart(bytes, requireNonNull(write(codec, message, version, room, (byte) -1)));
             }
         }
         return null;
     }
 
     /** The bytes after an attempt, or null when there was too little room for it to fail for the reason that counts. */
-    private static <T> byte[] write(MessageCodec<T> codec, T message, int version, int room, byte before) {
+    private static <T> byte @Nullable [] write(MessageCodec<T> codec, T message, int version, int room, byte before) {
         byte[] filling = new byte[room];
         Arrays.fill(filling, before);
         ByteWriter out = ByteWriter.gathering(LEFT_OUT_FROM);

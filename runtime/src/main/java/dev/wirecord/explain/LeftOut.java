@@ -1,13 +1,16 @@
 package dev.wirecord.explain;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Parts in a row that are not shown, and the one node that stands in their place. */
 final class LeftOut {
 
     private static final String NAME = "...";
 
-    private MessageNode first;
+    private @Nullable MessageNode first;
     private int end;
     private int count;
 
@@ -35,7 +38,7 @@ final class LeftOut {
     /** Puts the node behind those that are shown, if anything was left out, and begins anew. */
     void moveTo(List<MessageNode> shown) {
         if (count > 0) {
-            int size = end - first.offset();
+            int size = end - requireNonNull(first).offset();
             String text = count + " more";
             shown.add(new MessageNode(
                     NodeKind.PART,

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of an open node, in the order of their bytes. Of long lists it may keep only the beginning, the end and what
@@ -16,7 +17,7 @@ final class OpenParts {
     private final LeftOut leftOut = new LeftOut();
 
     // The latest of the list, of which any may turn out to be its end; made for long lists alone.
-    private Deque<MessageNode> latest;
+    private @Nullable Deque<MessageNode> latest;
     private int first;
 
     /** @param atEachEnd how many elements of a list are kept at its beginning, and how many at its end */

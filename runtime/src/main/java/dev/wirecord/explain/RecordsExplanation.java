@@ -5,6 +5,7 @@ import dev.wirecord.record.Record;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The explanation of record batches, and of what single records have, where no message is around them. */
 final class RecordsExplanation {
@@ -46,7 +47,7 @@ final class RecordsExplanation {
         return record.batch().isControl() ? new ControlRecords(settings.known()) : ofTopic;
     }
 
-    private static ByteReader reader(ByteBuffer bytes) {
+    private static @Nullable ByteReader reader(ByteBuffer bytes) {
         return bytes == null ? null : ByteReader.of(bytes);
     }
 

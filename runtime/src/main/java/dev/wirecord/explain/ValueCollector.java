@@ -1,5 +1,7 @@
 package dev.wirecord.explain;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.walk.LengthPrefix;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers the values that a walk comes across, and nothing else of what a tree would have. */
 final class ValueCollector implements WalkVisitor {
@@ -24,7 +27,7 @@ final class ValueCollector implements WalkVisitor {
 
         private final PartKind kind;
         private final FieldSchema field;
-        private Object value;
+        private @Nullable Object value;
 
         Part(PartKind kind, FieldSchema field) {
             this.kind = kind;
@@ -49,7 +52,7 @@ final class ValueCollector implements WalkVisitor {
 
     /** The values of the message, once it has ended. */
     FieldValues values() {
-        return (FieldValues) whole(message);
+        return (FieldValues) requireNonNull(whole(message));
     }
 
     @Override
@@ -84,9 +87,9 @@ final class ValueCollector implements WalkVisitor {
         if (part.kind.isFieldItself()) {
             struct().known().put(part.field.name(), value);
         } else if (part.kind == PartKind.ELEMENT) {
-            ((Elements) open.element().value).values().add(value);
+            ((Elements) requireNonNull(open.element().value)).values().add(value);
         } else if (part.kind == PartKind.TAG) {
-            tag = ((Long) value).intValue();
+            tag = ((Long) requireNonNull(value)).intValue();
         } else if (part.kind == PartKind.DATA) {
             struct().unknown().put(tag, (ByteBuffer) value);
         }
@@ -102,7 +105,7 @@ final class ValueCollector implements WalkVisitor {
         return message;
     }
 
-    private static Object whole(Object value) {
+    private static @Nullable Object whole(@Nullable Object value) {
         if (value instanceof Fields fields) {
             return new FieldValues(fields.known(), fields.unknown());
         }

@@ -5,8 +5,10 @@ import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import org.jspecify.annotations.Nullable;
 
 /** What is around a body in a frame: its size prefix and header. {@link Frames} reads and writes whole messages. */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class FrameBytes {
 
     private FrameBytes() {}
@@ -20,7 +22,8 @@ public final class FrameBytes {
      * @param clientId who asks, or null; responses do not say
      * @param body the encoded body, which is not looked at
      */
-    public static byte[] of(MessageSchema message, int version, int correlationId, String clientId, byte[] body) {
+    public static byte[] of(
+            MessageSchema message, int version, int correlationId, @Nullable String clientId, byte[] body) {
         byte[] header = message.type() == MessageType.REQUEST
                 ? requestHeader(message, version, correlationId, clientId)
                 : responseHeader(message, version, correlationId);
@@ -47,7 +50,8 @@ public final class FrameBytes {
         }
     }
 
-    private static byte[] requestHeader(MessageSchema message, int version, int correlationId, String clientId) {
+    private static byte[] requestHeader(
+            MessageSchema message, int version, int correlationId, @Nullable String clientId) {
         int headerVersion = HeaderVersions.request(message.apiKey(), version, message.flexible());
         RequestHeader header = new RequestHeader(message.apiKey(), version, correlationId, clientId);
         return RequestHeader.CODEC.at(headerVersion).encode(header);

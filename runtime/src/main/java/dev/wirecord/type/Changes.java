@@ -3,6 +3,7 @@ package dev.wirecord.type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Changes the records inside a message. Records are immutable, so the result goes to the builder of what is around them, or
@@ -12,6 +13,7 @@ import java.util.function.Function;
  * List<ApiVersionRange> withoutFetch = Changes.each(served, api -> api.apiKey() == ApiKeys.FETCH ? null : api);
  * }</pre>
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class Changes {
 
     private Changes() {}
@@ -24,6 +26,7 @@ public final class Changes {
      * @return an immutable list of the results, in their order; the given list if all elements are kept, and null if it is
      *     null
      */
+    @NullUnmarked // The result is null only for a null argument, which JSpecify cannot express.
     public static <E> List<E> each(List<E> elements, Function<? super E, ? extends E> change) {
         if (elements == null) {
             return null;
@@ -53,6 +56,7 @@ public final class Changes {
      * @param change returns what takes its place; may return null
      * @return what {@code change} returns, or null if {@code value} is null
      */
+    @NullUnmarked // The result is null only for a null argument, which JSpecify cannot express.
     public static <T> T unlessNull(T value, Function<? super T, ? extends T> change) {
         return value == null ? null : change.apply(value);
     }

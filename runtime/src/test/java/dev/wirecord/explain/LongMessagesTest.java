@@ -19,14 +19,15 @@ class LongMessagesTest {
     private final Explainer explainer = new Explainer(CodecRegistry.of());
 
     /** What a message can have much of; the bytes are those of {@link Samples#TRIP} in version 2. */
-    private enum Long {
+    private enum LongPart {
         STRING(count -> trip(count, 0, 0)),
         ARRAY(count -> trip(0, count / 6, 0)),
         TAGGED_FIELDS(count -> trip(0, 0, Math.min(10_000, count / 4)));
 
+        @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless
         private final IntFunction<byte[]> message;
 
-        Long(IntFunction<byte[]> message) {
+        LongPart(IntFunction<byte[]> message) {
             this.message = message;
         }
     }
@@ -61,7 +62,7 @@ class LongMessagesTest {
     /** Work that grows with the whole message for each of its parts shows in the memory that it asks for. */
     @ParameterizedTest
     @EnumSource
-    void aByteCostsTheSameHoweverLongTheMessage(Long what) {
+    void aByteCostsTheSameHoweverLongTheMessage(LongPart what) {
         byte[] some = what.message.apply(2_000);
         byte[] many = what.message.apply(20_000);
         long each = Allocation.of(() -> all(explainer, some)) / some.length;

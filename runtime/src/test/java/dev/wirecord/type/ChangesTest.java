@@ -16,6 +16,7 @@ class ChangesTest {
     private static final List<String> WORDS = List.of("to", "be", "or", "not");
 
     @Test
+    @SuppressWarnings("JdkObsolete") // covers a list without random access
     void eachElementGivesWayToItsResult() {
         assertEquals(List.of("TO", "BE", "OR", "NOT"), Changes.each(WORDS, String::toUpperCase));
         assertEquals(List.of("TO", "BE"), Changes.each(new LinkedList<>(List.of("to", "be")), String::toUpperCase));

@@ -47,12 +47,14 @@ public final class FindCommand implements Callable<Integer> {
     private record Line(String kind, String name, String text) {}
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
     @Mixin
     private OutputOptions output;
 
     @Parameters(arity = "1..*", paramLabel = "WORD", description = "What to look for.")
+    @SuppressWarnings("NullAway.Init") // picocli always sets it
     private List<String> words;
 
     @Override

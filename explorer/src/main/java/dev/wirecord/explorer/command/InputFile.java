@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads files, and standard input where none is named or the name is a hyphen. */
@@ -27,13 +28,13 @@ final class InputFile {
 
     private InputFile() {}
 
-    static boolean isStandard(Path file) {
+    static boolean isStandard(@Nullable Path file) {
         return file == null || file.toString().equals(STANDARD);
     }
 
     /** The content of a file, or of standard input where {@code file} is null or a hyphen. */
-    static byte[] read(Path file) throws IOException {
-        if (isStandard(file)) {
+    static byte[] read(@Nullable Path file) throws IOException {
+        if (file == null || isStandard(file)) {
             return requireFit("Standard input", System.in.readNBytes(LARGEST + 1));
         }
         if (Files.isDirectory(file)) {

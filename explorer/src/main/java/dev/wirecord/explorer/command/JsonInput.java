@@ -6,6 +6,7 @@ import dev.wirecord.explorer.json.JsonTextException;
 import dev.wirecord.explorer.json.JsonTexts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -20,7 +21,7 @@ final class JsonInput {
      * @param text the argument, a hyphen for standard input, or null
      * @param file the file, or null; without both, standard input is read
      */
-    static JsonNode read(CommandSpec spec, String text, Path file) throws IOException {
+    static JsonNode read(CommandSpec spec, @Nullable String text, @Nullable Path file) throws IOException {
         if (text != null && file != null) {
             throw new ParameterException(spec.commandLine(), "either JSON or -f FILE, not both");
         }

@@ -1,9 +1,12 @@
 package dev.wirecord.explorer.command;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.explorer.send.Credentials;
 import dev.wirecord.explorer.send.SaslMechanism;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -23,10 +26,10 @@ final class LoginOptions {
             paramLabel = "MECHANISM",
             description = "Log in with ${COMPLETION-CANDIDATES}. PLAIN and OAUTHBEARER send the secret itself, so use"
                     + " them with --tls.")
-    private SaslMechanism mechanism;
+    private @Nullable SaslMechanism mechanism;
 
     @Option(names = "--user", paramLabel = "NAME", description = "The user to log in as; a token has its own.")
-    private String user;
+    private @Nullable String user;
 
     @Option(
             names = "--password-file",
@@ -34,10 +37,10 @@ final class LoginOptions {
             description =
                     "The file with the password or token, - for standard input; otherwise it is in the environment"
                             + " variable " + VARIABLE + ".")
-    private Path passwordFile;
+    private @Nullable Path passwordFile;
 
     /** What to log in with, or null where nobody logs in. */
-    Credentials credentials() throws IOException {
+    @Nullable Credentials credentials() throws IOException {
         if (mechanism == null) {
             require(user == null && passwordFile == null, "--user and --password-file go with --sasl MECHANISM");
             return null;
@@ -50,7 +53,7 @@ final class LoginOptions {
                 secret != null,
                 "--sasl needs a " + (isToken ? "token" : "password") + ", from --password-file FILE or the environment"
                         + " variable " + VARIABLE);
-        return new Credentials(mechanism, isToken ? "" : user, secret);
+        return new Credentials(mechanism, isToken ? "" : requireNonNull(user), requireNonNull(secret));
     }
 
     private void require(boolean condition, String otherwise) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,6 +39,7 @@ public final class MockCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
     @Option(
@@ -65,7 +67,7 @@ public final class MockCommand implements Callable<Integer> {
             names = "--load",
             paramLabel = "FILE",
             description = "Put the records of a recording by \"wirecord proxy\", or of a capture, into its topics.")
-    private Path recording;
+    private @Nullable Path recording;
 
     @Override
     public Integer call() throws IOException, InterruptedException {

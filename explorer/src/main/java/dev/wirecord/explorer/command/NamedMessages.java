@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /** The messages that a command is about, as one argument names them. */
@@ -13,7 +14,7 @@ final class NamedMessages {
             paramLabel = "NAME",
             completionCandidates = Candidates.Messages.class,
             description = "An API by name or key, or a message by name, in any case.")
-    private String name;
+    private @Nullable String name;
 
     /** The request and the response of an API, or the one message of that name. */
     List<MessageSchema> schemas() {

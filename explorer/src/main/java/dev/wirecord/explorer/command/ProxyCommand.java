@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,12 +43,14 @@ public final class ProxyCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
     @Parameters(
             index = "0",
             paramLabel = "HOST:PORT",
             description = "A broker of the cluster; more with commas between them.")
+    @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String brokers;
 
     @Option(
@@ -62,7 +65,7 @@ public final class ProxyCommand implements Callable<Integer> {
             names = "--record",
             paramLabel = "FILE",
             description = "Also write all of it to a file, for \"wirecord explain -f FILE\".")
-    private Path recording;
+    private @Nullable Path recording;
 
     @Mixin
     private ConversationOptions shown;

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command;
 import dev.wirecord.explorer.input.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Secrets come from files or the environment, as everybody on the machine can read a command's arguments. */
 final class Secret {
@@ -16,7 +17,7 @@ final class Secret {
      * @param variable the environment variable that has it otherwise
      * @return the secret, or null where there is none
      */
-    static String read(Path file, String variable) throws IOException {
+    static @Nullable String read(@Nullable Path file, String variable) throws IOException {
         return file == null
                 ? System.getenv(variable)
                 : SavedText.of(InputFile.read(file)).replaceFirst("\\R\\z", "");

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,9 +62,11 @@ public final class SendCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
     @Parameters(index = "0", paramLabel = "HOST:PORT", description = "The broker.")
+    @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String address;
 
     @Parameters(
@@ -71,6 +74,7 @@ public final class SendCommand implements Callable<Integer> {
             paramLabel = "NAME|KEY",
             completionCandidates = Candidates.Apis.class,
             description = "An API by name or key, in any case.")
+    @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String api;
 
     @Parameters(
@@ -78,26 +82,27 @@ public final class SendCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "JSON",
             description = "The request, in the form that \"wirecord encode\" takes; - for standard input.")
-    private String text;
+    private @Nullable String text;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description = "Read the JSON from a file.")
-    private Path file;
+    private @Nullable Path file;
 
     @Option(
             names = {"-v", "--version"},
             paramLabel = "N",
             completionCandidates = Candidates.Versions.class,
             description = "The version; by default the highest that the broker has, too, and that carries the request.")
-    private String version;
+    private @Nullable String version;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "30",
             description = "How long to wait for the connection, and then for the answer; ${DEFAULT-VALUE} by default.")
+    @SuppressWarnings("NullAway.Init") // picocli always sets it
     private BigDecimal timeout;
 
     @Mixin

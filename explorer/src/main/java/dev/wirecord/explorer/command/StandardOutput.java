@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Standard output that knows whether all of it was written, which print streams and writers keep to themselves. A pipe whose
@@ -18,7 +19,7 @@ import java.util.Locale;
 public final class StandardOutput extends OutputStream {
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
-    private IOException failure;
+    private @Nullable IOException failure;
     private static volatile boolean abandoned;
 
     private StandardOutput() {}

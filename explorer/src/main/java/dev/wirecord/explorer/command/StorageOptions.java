@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,7 +29,7 @@ final class StorageOptions {
             paramLabel = "NAME",
             description = "Of a log segment, the topic, such as __consumer_offsets, when neither its folder nor its"
                     + " records tell.")
-    private String topic;
+    private @Nullable String topic;
 
     @Option(names = "--from", paramLabel = "OFFSET", description = "Of log segments, show records from this offset on.")
     private long from;

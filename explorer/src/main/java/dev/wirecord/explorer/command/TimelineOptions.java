@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.command;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.MalformedMessageException;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -31,7 +34,7 @@ final class TimelineOptions {
             paramLabel = "DIR",
             description = "Of a conversation, write web pages into a folder: a list that opens each request and its"
                     + " answer, byte by byte.")
-    private Path site;
+    private @Nullable Path site;
 
     @Option(
             names = "--without-values",
@@ -53,7 +56,7 @@ final class TimelineOptions {
      * @return the exit code
      */
     int write(Optional<InputStream> said, CodecRegistry registry, Predicate<Exchange> wanted) throws IOException {
-        if (InputFile.isStandard(site)) {
+        if (InputFile.isStandard(requireNonNull(site))) {
             throw new ParameterException(
                     spec.commandLine(), "the pages are many files, so --site has to name a folder, and not -");
         }
@@ -90,7 +93,9 @@ final class TimelineOptions {
                 .getOut()
                 .println(pages.size()
                         + (pages.size() == 1 ? " request: " : " requests: ")
-                        + VisibleText.of(site.resolve(TimelinePages.INDEX).toString()));
+                        + VisibleText.of(requireNonNull(site)
+                                .resolve(TimelinePages.INDEX)
+                                .toString()));
         return isDamaged ? ExitCodes.WRONG : ExitCodes.SOUND;
     }
 }

@@ -4,6 +4,7 @@ import dev.wirecord.explorer.send.KeyFile;
 import dev.wirecord.explorer.send.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Whether a command speaks TLS, and with which certificates. */
@@ -19,28 +20,28 @@ final class TlsOptions {
             names = "--truststore",
             paramLabel = "FILE",
             description = "Trust the certificates in a file: PEM, PKCS12 or JKS.")
-    private Path truststore;
+    private @Nullable Path truststore;
 
     @Option(
             names = "--truststore-password-file",
             paramLabel = "FILE",
             description = "The file with its password; otherwise it is in WIRECORD_TRUSTSTORE_PASSWORD.")
-    private Path truststorePassword;
+    private @Nullable Path truststorePassword;
 
     @Option(
             names = "--keystore",
             paramLabel = "FILE",
             description = "Show the broker the certificate in a file that has its key, too: PEM, PKCS12 or JKS.")
-    private Path keystore;
+    private @Nullable Path keystore;
 
     @Option(
             names = "--keystore-password-file",
             paramLabel = "FILE",
             description = "The file with its password; otherwise it is in WIRECORD_KEYSTORE_PASSWORD.")
-    private Path keystorePassword;
+    private @Nullable Path keystorePassword;
 
     /** What TLS needs, or null where it is not spoken. */
-    TlsFiles files() throws IOException {
+    @Nullable TlsFiles files() throws IOException {
         if (!tls && truststore == null && keystore == null) {
             return null;
         }
@@ -49,7 +50,8 @@ final class TlsOptions {
                 file(keystore, keystorePassword, "WIRECORD_KEYSTORE_PASSWORD"));
     }
 
-    private static KeyFile file(Path path, Path password, String variable) throws IOException {
+    private static @Nullable KeyFile file(@Nullable Path path, @Nullable Path password, String variable)
+            throws IOException {
         return path == null ? null : new KeyFile(path, Secret.read(password, variable));
     }
 }

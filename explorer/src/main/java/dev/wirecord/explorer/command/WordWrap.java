@@ -94,7 +94,7 @@ final class WordWrap {
             line.append(gap).append(words);
             return;
         }
-        if (line.length() > 0 || width(words) > room && room < rest) {
+        if (line.length() > 0 || (width(words) > room && room < rest)) {
             endLine();
         }
         String left = words;

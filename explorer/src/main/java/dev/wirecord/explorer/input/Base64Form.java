@@ -33,7 +33,7 @@ final class Base64Form implements BytesForm {
     }
 
     static boolean isMeant(String text) {
-        return text.strip().startsWith(ADDRESS) && text.contains(MARK) || looksLikeIt(text);
+        return (text.strip().startsWith(ADDRESS) && text.contains(MARK)) || looksLikeIt(text);
     }
 
     /** Whether a text without any mark is base64, and neither a word nor hex with a mistake. */
@@ -58,7 +58,7 @@ final class Base64Form implements BytesForm {
                 return false;
             }
             // Lines may be indented, and words have spaces between them.
-            isAfterSpace = c == ' ' && (isAfterSpace || i > 0 && text.charAt(i - 1) > ' ');
+            isAfterSpace = c == ' ' && (isAfterSpace || (i > 0 && text.charAt(i - 1) > ' '));
         }
         return letters >= SHORTEST
                 && !isHex

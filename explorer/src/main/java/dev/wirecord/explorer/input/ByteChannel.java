@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input;
 import dev.wirecord.conversation.RequestId;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What one side of a connection has said, as one run of bytes that begins and ends with frames. */
 final class ByteChannel {
@@ -10,7 +11,7 @@ final class ByteChannel {
     private static final int SIZE_PREFIX = Integer.BYTES;
 
     private final int connection;
-    private final RequestId answered;
+    private final @Nullable RequestId answered;
     private final ByteList collected = new ByteList();
 
     /** Where each piece ends, and which of all pieces it is. */
@@ -20,7 +21,7 @@ final class ByteChannel {
     private int count;
     private int current;
 
-    private byte[] bytes;
+    private byte @Nullable [] bytes;
     private int position;
 
     /** A channel for what comes from where a piece comes from. */
@@ -78,15 +79,16 @@ final class ByteChannel {
 
     /** Where the frame ends that begins next; the end of all where its size cannot be right. */
     private int frameEnd() {
-        int there = all().length - position;
+        byte[] all = all();
+        int there = all.length - position;
         if (there < SIZE_PREFIX) {
-            return all().length;
+            return all.length;
         }
-        int size = (bytes[position] & 0xff) << 24
-                | (bytes[position + 1] & 0xff) << 16
-                | (bytes[position + 2] & 0xff) << 8
-                | bytes[position + 3] & 0xff;
-        return size < 0 || size > there - SIZE_PREFIX ? all().length : position + SIZE_PREFIX + size;
+        int size = (all[position] & 0xff) << 24
+                | (all[position + 1] & 0xff) << 16
+                | (all[position + 2] & 0xff) << 8
+                | (all[position + 3] & 0xff);
+        return size < 0 || size > there - SIZE_PREFIX ? all.length : position + SIZE_PREFIX + size;
     }
 
     /** The next frame. */

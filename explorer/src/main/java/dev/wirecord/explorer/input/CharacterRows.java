@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lines of characters, as {@code od -c} and {@code hexdump -c} write them: four columns for each byte, with a letter, an escape or three
  * octal digits at their end.
@@ -56,7 +58,7 @@ final class CharacterRows implements RowReader {
     }
 
     /** The bytes; null when one of them is no character. */
-    private static byte[] read(DumpRow row, long count) {
+    private static byte @Nullable [] read(DumpRow row, long count) {
         byte[] bytes = new byte[(int) Math.min(count, row.to())];
         for (int i = 0; i < bytes.length; i++) {
             int start = Math.min(row.to(), row.from() + i * COLUMNS);

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RequestId;
@@ -55,7 +57,7 @@ final class ClientLog implements BytesForm {
             throw unread;
         }
         if (unread != null) {
-            messages.note(unread.getMessage());
+            messages.note(requireNonNull(unread.getMessage()));
         }
         return Optional.of(messages.given("the log of a Java client"));
     }

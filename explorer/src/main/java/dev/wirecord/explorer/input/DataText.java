@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a message as Java's clients print it, {@code MetadataRequestData(topics=[], allowAutoTopicCreation=true)}. Quotes in strings are
@@ -61,7 +62,7 @@ final class DataText {
         return field;
     }
 
-    private Object value(FieldType type, StructSchema around) {
+    private @Nullable Object value(FieldType type, StructSchema around) {
         if (type.canBeNull() && takes("null")) {
             return null;
         }
@@ -89,7 +90,7 @@ final class DataText {
         return values;
     }
 
-    private Object scalar(ScalarType type, StructSchema around) {
+    private @Nullable Object scalar(ScalarType type, StructSchema around) {
         int start = at;
         try {
             return switch (type) {
@@ -126,8 +127,8 @@ final class DataText {
 
     private boolean isEnd(StructSchema around) {
         return text.startsWith(")", at + 1)
-                || text.startsWith(SEPARATOR, at + 1)
-                        && FieldText.field(around, text, at + 1 + SEPARATOR.length(), MARK) != null;
+                || (text.startsWith(SEPARATOR, at + 1)
+                        && FieldText.field(around, text, at + 1 + SEPARATOR.length(), MARK) != null);
     }
 
     private ByteBuffer bytes() {
@@ -146,10 +147,10 @@ final class DataText {
     }
 
     /** Record batches are there by their size alone, with brackets around it. */
-    private ByteBuffer records() {
+    private @Nullable ByteBuffer records() {
         messages.note("The log has the size of record batches, and not what is in them: they are shown as null.");
         int depth = 0;
-        while (at < end && (depth > 0 || !text.startsWith(SEPARATOR, at) && ")]".indexOf(text.charAt(at)) < 0)) {
+        while (at < end && (depth > 0 || (!text.startsWith(SEPARATOR, at) && ")]".indexOf(text.charAt(at)) < 0))) {
             char c = text.charAt(at++);
             depth += "([".indexOf(c) >= 0 ? 1 : ")]".indexOf(c) >= 0 ? -1 : 0;
         }

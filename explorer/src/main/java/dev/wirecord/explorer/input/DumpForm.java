@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +31,12 @@ final class DumpForm implements BytesForm {
     }
 
     private static GivenBytes read(TextLines lines, int start) {
-        DumpRow first = DumpRow.of(lines, start);
+        DumpRow first = requireNonNull(DumpRow.of(lines, start));
         InputException refusal = null;
         for (Reading reading : readings(first)) {
             try {
                 List<Piece> pieces = new DumpReader(lines, reading.rows(), reading.radix()).read(start);
-                return new GivenBytes(name(lines, start, first, reading), withoutSpeaker(pieces), List.of());
+                return new GivenBytes(name(lines, first, reading), withoutSpeaker(pieces), List.of());
             } catch (InputException e) {
                 refusal = refusal == null || e.place() > refusal.place() ? e : refusal;
             }
@@ -98,7 +100,7 @@ final class DumpForm implements BytesForm {
                 && row.text().startsWith("  ", Math.min(row.to(), row.from() + 4));
     }
 
-    private static String name(TextLines lines, int start, DumpRow first, Reading reading) {
+    private static String name(TextLines lines, DumpRow first, Reading reading) {
         if (reading.rows() instanceof NumberRows numbers) {
             boolean isOfHexdump = reading.radix() == 16 && first.hasOddDigits();
             String program = first.isMarked() ? "xxd" : isOfHexdump ? "hexdump" : "od";
@@ -151,7 +153,7 @@ final class DumpForm implements BytesForm {
             following++;
         }
         boolean isLast = following == lines.count();
-        if (row.isCertain() || isBelowRuler || hex.hasText() || !isLast && DumpText.isRepetition(lines, following)) {
+        if (row.isCertain() || isBelowRuler || hex.hasText() || (!isLast && DumpText.isRepetition(lines, following))) {
             return true;
         }
         DumpRow next = isLast ? null : DumpRow.of(lines, following);

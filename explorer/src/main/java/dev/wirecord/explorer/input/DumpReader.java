@@ -1,7 +1,10 @@
 package dev.wirecord.explorer.input;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the lines of a dump, their offsets taken for numbers of one radix. How many bytes a line has is the difference of the
@@ -20,8 +23,8 @@ final class DumpReader {
 
         private final Speaker speaker;
         private int indent;
-        private DumpRow before;
-        private Block block;
+        private @Nullable DumpRow before;
+        private @Nullable Block block;
         private boolean isRepeated;
         private int width;
 
@@ -29,15 +32,19 @@ final class DumpReader {
             this.speaker = speaker;
             this.indent = indent;
         }
+
+        void append(byte[] row) {
+            requireNonNull(block).bytes().add(row, 0, row.length);
+        }
     }
 
     private final TextLines lines;
     private final RowReader rows;
     private final int radix;
     private final List<Block> blocks = new ArrayList<>();
-    private Track one;
-    private Track other;
-    private Track last;
+    private @Nullable Track one;
+    private @Nullable Track other;
+    private @Nullable Track last;
 
     /** How many bytes stars have stood for so far. */
     private long repeated;
@@ -165,10 +172,11 @@ final class DumpReader {
     }
 
     private void add(Track track, DumpRow next) {
-        long length = next.behind(track.before, radix);
-        byte[] row = track.isRepeated ? rows.last(track.before, track.width) : rows.exactly(track.before, length);
+        DumpRow before = requireNonNull(track.before);
+        long length = next.behind(before, radix);
+        byte[] row = track.isRepeated ? rows.last(before, track.width) : rows.exactly(before, length);
         track.width = row.length;
-        track.block.bytes().add(row, 0, row.length);
+        track.append(row);
         if (track.isRepeated) {
             repeat(track, row, length - row.length);
         }
@@ -190,11 +198,11 @@ final class DumpReader {
                     track.before, " is repeated for " + length + " bytes, which is not a whole number of lines.");
         }
         for (long done = 0; done < length; done += row.length) {
-            track.block.bytes().add(row, 0, row.length);
+            track.append(row);
         }
     }
 
-    private void end(Track track) {
+    private void end(@Nullable Track track) {
         if (track == null || track.before == null) {
             return;
         }
@@ -204,7 +212,7 @@ final class DumpReader {
         }
         if (!track.before.isEnd()) {
             byte[] row = rows.last(track.before, track.width);
-            track.block.bytes().add(row, 0, row.length);
+            track.append(row);
         }
         track.before = null;
     }

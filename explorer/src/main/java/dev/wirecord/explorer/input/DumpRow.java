@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A line of a dump: an offset, and behind it what has the bytes.
  *
@@ -25,7 +27,7 @@ record DumpRow(
     private static final int ODD_DIGITS = 7;
 
     /** The line of an index, or null if it does not begin with an offset. */
-    static DumpRow of(TextLines lines, int index) {
+    static @Nullable DumpRow of(TextLines lines, int index) {
         String text = lines.text();
         int start = lines.start(index);
         int end = lines.end(index);
@@ -49,17 +51,17 @@ record DumpRow(
             return new DumpRow(text, index + 1, indent, offset, isPrefixed, false, at, end);
         }
         char mark = text.charAt(at);
-        boolean isMarked = mark == '|' || mark == ':' && isBeforeByte(text, at + 1, end);
+        boolean isMarked = mark == '|' || (mark == ':' && isBeforeByte(text, at + 1, end));
         return isMarked ? new DumpRow(text, index + 1, indent, offset, isPrefixed, true, at + 1, end) : null;
     }
 
     private static boolean isBeforeByte(String text, int at, int end) {
         return at >= end
                 || TextLines.isSpace(text.charAt(at))
-                || at + 2 < end
+                || (at + 2 < end
                         && Letters.isHexDigit(text.charAt(at))
                         && Letters.isHexDigit(text.charAt(at + 1))
-                        && TextLines.isSpace(text.charAt(at + 2));
+                        && TextLines.isSpace(text.charAt(at + 2)));
     }
 
     /** Whether there is an offset alone, as behind the last byte. */
@@ -82,7 +84,7 @@ record DumpRow(
 
     /** Whether bytes could not begin like this. */
     boolean isCertain() {
-        return isMarked || hasOddDigits() && isAtZero();
+        return isMarked || (hasOddDigits() && isAtZero());
     }
 
     /** The numbers that the offset may be written in, the likeliest first. */

@@ -38,7 +38,7 @@ final class DumpText {
             if (at - start > 2 && isHex(text, start, at)) {
                 return false;
             }
-            boolean isNumber = at - start == 1 || at - start == 2 && text.charAt(start) == '0';
+            boolean isNumber = at - start == 1 || (at - start == 2 && text.charAt(start) == '0');
             if (isNumber && Letters.hexDigit(text.charAt(at - 1)) == expected) {
                 expected++;
             } else if (at > start && expected > 0) {
@@ -82,7 +82,7 @@ final class DumpText {
         boolean isBeforeBytes =
                 next - second > 1 && (next - second) % 2 == 0 && (next == end || TextLines.isSpace(text.charAt(next)));
         return isHex(lines, index)
-                || isBeforeBytes && at - start >= FEWEST_DIGITS_OF_OFFSET && 4 * digits >= 3 * (at - start);
+                || (isBeforeBytes && at - start >= FEWEST_DIGITS_OF_OFFSET && 4 * digits >= 3 * (at - start));
     }
 
     /** Whether a line of our own grid says how many bytes are not shown. */

@@ -5,6 +5,7 @@ import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import org.jspecify.annotations.Nullable;
 
 /** Fields in the text of a message: a name, a mark, and a value. */
 final class FieldText {
@@ -12,7 +13,7 @@ final class FieldText {
     private FieldText() {}
 
     /** The field whose name is at an index, with the mark behind it; null when there is none. */
-    static FieldSchema field(StructSchema struct, String text, int index, String mark) {
+    static @Nullable FieldSchema field(StructSchema struct, String text, int index, String mark) {
         for (FieldSchema field : struct.fields()) {
             String name = FieldPaths.component(field.name());
             if (text.startsWith(name, index) && text.startsWith(mark, index + name.length())) {

@@ -26,13 +26,13 @@ final class GridForm implements BytesForm {
             if (length == 0) {
                 continue;
             }
-            boolean isHeading = word.equals(CORNER) || length == 1 && Letters.isHexDigit(word.charAt(0));
+            boolean isHeading = word.equals(CORNER) || (length == 1 && Letters.isHexDigit(word.charAt(0)));
             if (isHeading && bytes.size() == 0 && origin < 0) {
                 hasHeading = true;
                 continue;
             }
             int value = value(word);
-            if (value < 0 || length != 2 && length < SHORTEST_OFFSET) {
+            if (value < 0 || (length != 2 && length < SHORTEST_OFFSET)) {
                 return Optional.empty();
             }
             if (length == 2) {

@@ -93,7 +93,7 @@ final class HexForm implements BytesForm {
     private static boolean isBetween(char c) {
         return Letters.isSpace(c)
                 || BETWEEN.indexOf(c) >= 0
-                || c >= 0x80 && Character.getType(c) == Character.DASH_PUNCTUATION
+                || (c >= 0x80 && Character.getType(c) == Character.DASH_PUNCTUATION)
                 || c == '-';
     }
 
@@ -104,6 +104,6 @@ final class HexForm implements BytesForm {
 
     private static boolean isPrefix(String text, int at) {
         char next = at + 1 < text.length() ? text.charAt(at + 1) : 0;
-        return text.charAt(at) == '0' && (next == 'x' || next == 'X') || text.charAt(at) == '\\' && next == 'x';
+        return (text.charAt(at) == '0' && (next == 'x' || next == 'X')) || (text.charAt(at) == '\\' && next == 'x');
     }
 }

@@ -78,7 +78,7 @@ final class HexRow {
 
     private int findText(boolean orTurned) {
         for (int i = 0; i < count; i++) {
-            if (isBeforeText(i) || orTurned && isTurned(i)) {
+            if (isBeforeText(i) || (orTurned && isTurned(i))) {
                 return i;
             }
         }

@@ -32,14 +32,14 @@ final class Layouts {
     private boolean isAlike(StructSchema struct) {
         for (FieldSchema field : struct.fields()) {
             // A struct that can be null has a marker before it.
-            boolean isNullAlike = !withNulls && !(field.type() instanceof StructSchema)
+            boolean isNullAlike = (!withNulls && !(field.type() instanceof StructSchema))
                     || field.isNullable(one) == field.isNullable(other);
             boolean isAlike = isNullAlike
                     && field.isPositional(one) == field.isPositional(other)
                     && field.isTagged(one) == field.isTagged(other)
                     && field.isCompact(one, message.flexible()) == field.isCompact(other, message.flexible());
             StructSchema inside = field.struct();
-            if (!isAlike || field.isPresent(one) && inside != null && !isAlike(inside)) {
+            if (!isAlike || (field.isPresent(one) && inside != null && !isAlike(inside))) {
                 return false;
             }
         }

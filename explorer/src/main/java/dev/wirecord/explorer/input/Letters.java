@@ -25,13 +25,13 @@ final class Letters {
     /** Whether it may be in a name of a programming language. */
     static boolean isOfWord(char c) {
         char lower = (char) (c | 0x20);
-        return lower >= 'a' && lower <= 'z' || isDigit(c) || c == '_' || c == '$';
+        return (lower >= 'a' && lower <= 'z') || isDigit(c) || c == '_' || c == '$';
     }
 
     /** Spaces, line breaks, and what pages and word processors put in their place. */
     static boolean isSpace(char c) {
         if (c <= ' ') {
-            return c == ' ' || c >= '\t' && c <= '\r' || c >= 0x1c;
+            return c == ' ' || (c >= '\t' && c <= '\r') || c >= 0x1c;
         }
         if (c < 0x80) {
             return false;
@@ -61,7 +61,7 @@ final class Letters {
             int end = text.indexOf("*/", at + 2);
             return end < 0 ? text.length() : end + 2;
         }
-        if (c == '#' || c == '/' && next == '/') {
+        if (c == '#' || (c == '/' && next == '/')) {
             int end = text.indexOf('\n', at);
             return end < 0 ? text.length() : end;
         }

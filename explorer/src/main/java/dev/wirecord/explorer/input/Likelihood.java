@@ -37,7 +37,7 @@ final class Likelihood {
         }
         if (node.value() instanceof Integer number) {
             boolean isTime = name.startsWith("throttletime");
-            return isTime && (number < 0 || number > LONGEST_THROTTLE) || name.equals("port") && number >>> 16 != 0;
+            return (isTime && (number < 0 || number > LONGEST_THROTTLE)) || (name.equals("port") && number >>> 16 != 0);
         }
         return node.value() instanceof String text && hasControls(text);
     }

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Optional;
 
 /**
@@ -18,7 +20,7 @@ final class LiteralForm implements BytesForm {
             return new LiteralReader(text).read();
         } catch (InputException e) {
             String joined = text.replace("\r", "").replace("\n", "");
-            if (!e.getMessage().endsWith(StringLiteral.NO_END) || joined.length() == text.length()) {
+            if (!requireNonNull(e.getMessage()).endsWith(StringLiteral.NO_END) || joined.length() == text.length()) {
                 throw e;
             }
             // A terminal or a chat has broken a line within the string.

@@ -100,7 +100,7 @@ final class LiteralReader {
             } else if (c == closing) {
                 at++;
                 return true;
-            } else if (Letters.isDigit(c) || c == '-' && Letters.isDigit(next)) {
+            } else if (Letters.isDigit(c) || (c == '-' && Letters.isDigit(next))) {
                 number(closing, numbers);
             } else if (Letters.isOfWord(c)) {
                 word(closing, numbers);
@@ -384,7 +384,7 @@ final class LiteralReader {
         int start = at + "<Buffer".length();
         int end = text.indexOf('>', start);
         int leftOut = text.indexOf("...", start);
-        if (end < 0 || leftOut >= 0 && leftOut < end) {
+        if (end < 0 || (leftOut >= 0 && leftOut < end)) {
             at = end < 0 ? text.length() - 1 : leftOut;
             leftOut(true);
         }

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Conversation;
@@ -125,7 +127,7 @@ public final class MessageSequence implements Iterator<Recognition> {
     }
 
     private boolean isAnswer(ByteChannel channel, byte[] frame) {
-        Conversation conversation = conversations.get(channel.connection());
+        Conversation conversation = requireNonNull(conversations.get(channel.connection()));
         try {
             conversation.response(ByteBuffer.wrap(frame));
             return true;

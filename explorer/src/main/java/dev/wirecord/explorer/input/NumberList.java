@@ -86,7 +86,7 @@ final class NumberList {
         boolean isOneDigit = end - start == 1;
         oneDigit = isOneDigit ? firstOf(oneDigit, from) : oneDigit;
         hasLetters |= !Letters.isDigit(text.charAt(start)) || !Letters.isDigit(text.charAt(end - 1));
-        if (isNegative || (end - start) % 2 != 0 && !isOneDigit || hexDigits(start, end) < end - start) {
+        if (isNegative || ((end - start) % 2 != 0 && !isOneDigit) || hexDigits(start, end) < end - start) {
             notHex = firstOf(notHex, from);
         } else {
             addHex(hex, start, end, false);
@@ -135,7 +135,7 @@ final class NumberList {
 
     /** A number without zeros before it; -1 for another one. */
     private int decimal(int from, int to) {
-        if (to - from > 9 || to - from > 1 && text.charAt(from) == '0') {
+        if (to - from > 9 || (to - from > 1 && text.charAt(from) == '0')) {
             return -1;
         }
         int value = 0;
@@ -150,7 +150,7 @@ final class NumberList {
 
     /** Whether hex digits are what the numbers are made of. */
     boolean isHex() {
-        return unprefixed == 0 || mayBeHex() && notDecimal != NOWHERE;
+        return unprefixed == 0 || (mayBeHex() && notDecimal != NOWHERE);
     }
 
     private boolean mayBeHex() {

@@ -113,10 +113,10 @@ record NumberRows(int radix, int size) implements RowReader {
             }
             value = value * radix + digit;
         }
-        boolean isTooLarge = size < LARGEST && value >>> 8 * size != 0;
+        boolean isTooLarge = size < LARGEST && value >>> (8 * size) != 0;
         value = isNegative ? -value : value;
         for (int i = 0; i < size; i++) {
-            bytes.add((int) (value >> 8 * i));
+            bytes.add((int) (value >> (8 * i)));
         }
         return !isTooLarge;
     }
@@ -125,7 +125,7 @@ record NumberRows(int radix, int size) implements RowReader {
     private boolean hasWidth(String text, int from, int width) {
         if (radix == 10) {
             boolean isFilled = width > 1 && text.charAt(from) == '0';
-            return width > 0 && width <= 20 && (!isFilled || size == 2 && width == 5);
+            return width > 0 && width <= 20 && (!isFilled || (size == 2 && width == 5));
         }
         int bits = radix == 16 ? 4 : radix == 8 ? 3 : 1;
         return width == (8 * size + bits - 1) / bits;

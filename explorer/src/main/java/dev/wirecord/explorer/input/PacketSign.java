@@ -14,7 +14,7 @@ final class PacketSign {
     static boolean isIn(byte[] bytes) {
         for (int start : STARTS) {
             int version = bytes.length < start + SHORTEST ? 0 : (bytes[start] & 0xf0) >> 4;
-            if (version == 4 && bytes[start + 9] == 6 || version == 6 && bytes[start + 6] == 6) {
+            if ((version == 4 && bytes[start + 9] == 6) || (version == 6 && bytes[start + 6] == 6)) {
                 return true;
             }
         }

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.input;
 
 import dev.wirecord.conversation.RequestId;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bytes that stand together: a packet, an array, or all there are.
@@ -11,7 +12,12 @@ import java.util.Objects;
  * @param bytes the bytes
  * @param answered the request that they answer, if the form says so; or null
  */
-public record Piece(Speaker speaker, int connection, byte[] bytes, RequestId answered) {
+@SuppressWarnings("ArrayRecordComponent") // never compared or hashed
+public record Piece(
+        Speaker speaker,
+        int connection,
+        byte[] bytes,
+        @Nullable RequestId answered) {
 
     /** Bytes that do not say what they answer. */
     public Piece(Speaker speaker, int connection, byte[] bytes) {

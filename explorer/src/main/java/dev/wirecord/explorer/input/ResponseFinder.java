@@ -150,8 +150,8 @@ final class ResponseFinder {
     /** Whether a response says the same in a version as in the one before it: where they differ, it has nothing. */
     private boolean isSameReading(byte[] frame, MessageSchema schema, int version) {
         return Layouts.areAlike(schema, version - 1, version)
-                || frame.length <= LONGEST_COMPARED
-                        && values(frame, schema, version - 1).equals(values(frame, schema, version));
+                || (frame.length <= LONGEST_COMPARED
+                        && values(frame, schema, version - 1).equals(values(frame, schema, version)));
     }
 
     private Optional<FieldValues> values(byte[] frame, MessageSchema schema, int version) {

@@ -22,7 +22,7 @@ final class StreamForm implements BytesForm {
             return Optional.of(new GivenBytes(FORM + ", in YAML", yaml(text), List.of()));
         }
         int followed = text.indexOf(FOLLOWED);
-        if (followed < 0 || followed > 0 && text.charAt(followed - 1) != '\n') {
+        if (followed < 0 || (followed > 0 && text.charAt(followed - 1) != '\n')) {
             return Optional.empty();
         }
         if (!text.substring(followed, lineEnd(text, followed)).strip().endsWith(RAW)) {

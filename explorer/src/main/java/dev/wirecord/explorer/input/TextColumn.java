@@ -12,7 +12,7 @@ final class TextColumn {
     static boolean shows(byte[] bytes, int count, String text, int from, int to) {
         int start = TextLines.skipSpaces(text, from, to);
         return isTextOf(bytes, count, text, start, to)
-                || isFramed(text, start, to) && isTextOf(bytes, count, text, start + 1, to - 1);
+                || (isFramed(text, start, to) && isTextOf(bytes, count, text, start + 1, to - 1));
     }
 
     private static boolean isTextOf(byte[] bytes, int count, String text, int from, int to) {
@@ -28,7 +28,7 @@ final class TextColumn {
                 return false;
             }
             char shown = text.charAt(at++);
-            if (b > ' ' && b < 0x7f ? b != shown : isAsciiLetter(shown)) {
+            if ((b > ' ' && b < 0x7f) ? b != shown : isAsciiLetter(shown)) {
                 return false;
             }
             isSeen = true;
@@ -56,6 +56,6 @@ final class TextColumn {
         }
         char first = text.charAt(from);
         char last = text.charAt(to - 1);
-        return first == '|' && last == '|' || first == '>' && last == '<';
+        return (first == '|' && last == '|') || (first == '>' && last == '<');
     }
 }

@@ -61,7 +61,7 @@ final class TextLines {
     }
 
     static boolean isSpace(char c) {
-        return c == ' ' || c >= '\t' && c <= '\r';
+        return c == ' ' || (c >= '\t' && c <= '\r');
     }
 
     /** The index of the first letter that is no space. */

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a message as {@code wirecord proxy --trees} shows it: fields one below the other or with commas between them, and the elements of
@@ -61,7 +62,7 @@ final class TreesText {
         return index - text.lastIndexOf('\n', index - 1) - 1;
     }
 
-    private Object value(FieldType type, int indent) {
+    private @Nullable Object value(FieldType type, int indent) {
         at = skip(at, " ");
         boolean isBelow = at == text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
         if (!isBelow && type.canBeNull() && text.startsWith("null", at)) {
@@ -118,7 +119,7 @@ final class TreesText {
     }
 
     /** Records are shown one by one, without the headers of their batches. */
-    private ByteBuffer records(boolean isBelow, int indent) {
+    private @Nullable ByteBuffer records(boolean isBelow, int indent) {
         if (!isBelow) {
             require('[');
             require(']');

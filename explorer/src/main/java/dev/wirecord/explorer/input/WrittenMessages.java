@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects frames of messages whose values somebody has written as text. */
 final class WrittenMessages {
@@ -35,7 +36,7 @@ final class WrittenMessages {
         return OlderKafka.with(registry, id.apiKey(), id.apiVersion()).orElse(registry);
     }
 
-    void addRequest(RequestId id, String clientId, byte[] body) {
+    void addRequest(RequestId id, @Nullable String clientId, byte[] body) {
         byte[] frame = FrameBytes.of(request(id), id.apiVersion(), id.correlationId(), clientId, body);
         pieces.add(new Piece(Speaker.ONE, 0, frame));
     }

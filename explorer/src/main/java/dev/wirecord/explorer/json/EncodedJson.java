@@ -12,6 +12,7 @@ import dev.wirecord.schema.Versions;
  * @param version the version of the body
  * @param body the bytes of the body
  */
+@SuppressWarnings("ArrayRecordComponent") // never compared or hashed
 public record EncodedJson(int version, byte[] body) {
 
     /**

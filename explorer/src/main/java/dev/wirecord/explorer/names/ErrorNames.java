@@ -100,7 +100,7 @@ public final class ErrorNames {
     private static UnknownNameException unknown(String text) {
         Matcher code = CODE.matcher(CopiedNames.bare(text));
         boolean isCode = code.matches();
-        if (isCode && Integer.parseInt(code.group(1)) <= LOCAL || text.contains("Local: ")) {
+        if ((isCode && Integer.parseInt(code.group(1)) <= LOCAL) || text.contains("Local: ")) {
             return new UnknownNameException(
                     text
                             + " is an error of librdkafka itself: no broker has sent it, and Kafka's protocol does not have it");

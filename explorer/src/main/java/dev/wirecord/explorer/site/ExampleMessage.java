@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.site;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.UnknownApiException;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes messages like those of a cluster out of their schemas alone. A name has the same value everywhere, so that a response
@@ -43,9 +46,9 @@ final class ExampleMessage {
     private final int version;
 
     /** Null when the message is no response. */
-    private final ExampleErrors errors;
+    private final @Nullable ExampleErrors errors;
 
-    private ExampleMessage(CodecRegistry registry, MessageSchema message, int version, ExampleErrors errors) {
+    private ExampleMessage(CodecRegistry registry, MessageSchema message, int version, @Nullable ExampleErrors errors) {
         this.registry = registry;
         this.message = message;
         this.version = version;
@@ -91,18 +94,18 @@ final class ExampleMessage {
     private boolean isTagSent(StructSchema struct, FieldSchema field) {
         return field.isTagged(version)
                 && message.type() != MessageType.REQUEST
-                && (message.type() != MessageType.RESPONSE || struct == message.body());
+                && (message.type() != MessageType.RESPONSE || struct.equals(message.body()));
     }
 
     /** A value; null for a field that is null, or where it cannot be, empty. */
-    private Object value(StructSchema struct, FieldSchema field, int element, KafkaError error) {
+    private @Nullable Object value(StructSchema struct, FieldSchema field, int element, KafkaError error) {
         if (errors != null && ExampleErrors.isCode(field)) {
             return error.code();
         }
         if (errors != null && ExampleErrors.isMessage(field)) {
             return error == KafkaError.NONE ? null : error.meaning();
         }
-        if (error != KafkaError.NONE && errors.isData(field)) {
+        if (error != KafkaError.NONE && requireNonNull(errors).isData(field)) {
             return nothing(field.type());
         }
         if (field.type() instanceof StructSchema nested) {
@@ -116,7 +119,7 @@ final class ExampleMessage {
     }
 
     /** What stands for a value that there is none of. */
-    private static Object nothing(FieldType type) {
+    private static @Nullable Object nothing(FieldType type) {
         return type instanceof ScalarType scalar
                 ? switch (scalar) {
                     case INT8, INT16, INT32, INT64 -> DefaultValues.parse(scalar, "-1");
@@ -153,7 +156,7 @@ final class ExampleMessage {
                 .orElse(1);
     }
 
-    private Object scalar(FieldSchema field, ScalarType type, String text, int element) {
+    private @Nullable Object scalar(FieldSchema field, ScalarType type, String text, int element) {
         if (text.equals(NULL)) {
             return null;
         }

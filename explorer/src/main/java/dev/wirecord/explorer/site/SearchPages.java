@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.site;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.ErrorOrigin;
 import dev.wirecord.explorer.facts.Kip;
@@ -55,7 +57,7 @@ final class SearchPages {
                         api.name(), String.valueOf(api.apiKey()), links.getOrDefault(api.name(), RELEASES))));
         found.messages().stream()
                 .filter(links::containsKey)
-                .forEach(name -> messages.add(new Message(name, "", links.get(name))));
+                .forEach(name -> messages.add(new Message(name, "", requireNonNull(links.get(name)))));
         return new SearchPage(
                 query,
                 messages,

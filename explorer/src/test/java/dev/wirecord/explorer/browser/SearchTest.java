@@ -19,7 +19,7 @@ class SearchTest {
 
     private static List<String> names() {
         return browser.visibleTexts(".entry th").stream()
-                .map(name -> name.split("\\s")[0])
+                .map(name -> name.split("\\s", -1)[0])
                 .toList();
     }
 

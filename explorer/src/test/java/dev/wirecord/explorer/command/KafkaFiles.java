@@ -51,15 +51,12 @@ final class KafkaFiles {
     private static final long TIME = 1_700_000_000_000L;
     private static final long PRODUCER = 7;
 
-    private final Path data;
     private final LogDirFailureChannel failures = new LogDirFailureChannel(1);
 
-    private KafkaFiles(Path data) {
-        this.data = data;
-    }
+    private KafkaFiles() {}
 
     static void write(Path data) throws IOException {
-        KafkaFiles files = new KafkaFiles(data);
+        KafkaFiles files = new KafkaFiles();
         files.payments(Files.createDirectory(data.resolve("payments-0")).toFile());
         files.groups(
                 Files.createDirectory(data.resolve("__consumer_offsets-12")).toFile());

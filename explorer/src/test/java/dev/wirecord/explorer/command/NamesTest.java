@@ -30,7 +30,7 @@ class NamesTest {
     private static String hex(Message body, int version) {
         ByteBuffer bytes =
                 MessageUtil.toByteBufferAccessor(body, (short) version).buffer();
-        return HexFormat.of().formatHex(bytes.array(), 0, bytes.limit());
+        return HexFormat.of().formatHex(bytes.array(), bytes.arrayOffset(), bytes.arrayOffset() + bytes.limit());
     }
 
     private static Run run(String command, String... options) {

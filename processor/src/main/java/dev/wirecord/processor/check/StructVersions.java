@@ -1,5 +1,7 @@
 package dev.wirecord.processor.check;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
@@ -7,6 +9,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions in which the records of a message occur, and what the ranges of their fields mean there. A common struct
@@ -26,14 +29,14 @@ final class StructVersions {
      * The versions in which a record occurs: those of the message, and of every field on the way. One on several ways has
      * the range that spans them.
      */
-    Versions of(StructDeclaration struct) {
+    @Nullable Versions of(StructDeclaration struct) {
         return reached.get(struct);
     }
 
     /** What a range of a field of that record stands for. */
     Versions range(StructDeclaration struct, Versions written) {
         Versions own = Ranges.read(struct.versions()).orElse(Versions.ALL);
-        boolean goesOn = struct.common() && reached.get(struct).highest() > own.highest();
+        boolean goesOn = struct.common() && requireNonNull(reached.get(struct)).highest() > own.highest();
         if (!goesOn || written.isNone() || written.highest() < own.highest()) {
             return written;
         }

@@ -33,11 +33,11 @@ final class LockEncoding {
     }
 
     private static Charset charset(byte[] bytes) {
-        int first = bytes.length < 2 ? -1 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-        if (first == 0xfeff || first > 0 && first < 0x100) {
+        int first = bytes.length < 2 ? -1 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
+        if (first == 0xfeff || (first > 0 && first < 0x100)) {
             return StandardCharsets.UTF_16BE;
         }
-        if (first == 0xfffe || first > 0 && (first & 0xff) == 0) {
+        if (first == 0xfffe || (first > 0 && (first & 0xff) == 0)) {
             return StandardCharsets.UTF_16LE;
         }
         return StandardCharsets.UTF_8;

@@ -2,6 +2,7 @@ package dev.wirecord.processor.schemas;
 
 import dev.wirecord.schema.ScalarType;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Defaults in the one spelling that we have, where Kafka's generator reads more. */
 final class DefaultText {
@@ -12,7 +13,7 @@ final class DefaultText {
     private DefaultText() {}
 
     /** The default of a field of that type; null where it has none. */
-    static String plain(ScalarType type, String text) {
+    static @Nullable String plain(ScalarType type, String text) {
         return switch (type) {
             // Null by default, whatever a schema says.
             case RECORDS -> null;

@@ -27,9 +27,9 @@ final class SchemaText {
     private static Charset encoding(byte[] bytes) {
         int first = bytes.length < 2 ? ' ' : bytes[0] & 0xff;
         int second = bytes.length < 2 ? ' ' : bytes[1] & 0xff;
-        if (first == 0 || first == 0xfe && second == 0xff) {
+        if (first == 0 || (first == 0xfe && second == 0xff)) {
             return StandardCharsets.UTF_16BE;
         }
-        return second == 0 || first == 0xff && second == 0xfe ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+        return second == 0 || (first == 0xff && second == 0xfe) ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
     }
 }

@@ -52,6 +52,7 @@ public class ExplainGrowth {
 
     /** Encodes the message. */
     @Setup(Level.Trial)
+    @SuppressWarnings("NullAway.Init") // both branches initialize the fields in encode
     public void setUp() {
         if (much == Much.BYTES) {
             ByteBuffer bytes = ByteBuffer.allocate(elements);

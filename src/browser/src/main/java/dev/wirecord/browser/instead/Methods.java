@@ -30,7 +30,7 @@ public final class Methods {
                     ? 1 / value < 0 ? "-0.0" : "0.0"
                     : Double.isNaN(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity";
         }
-        String[] parts = exponential(Math.abs(value)).split("e");
+        String[] parts = exponential(Math.abs(value)).split("e", -1);
         String digits = parts[0].replace(".", "");
         int exponent = Integer.parseInt(parts[1].replace("+", ""));
         boolean isPlain = exponent >= -3 && exponent < 7;

@@ -1,6 +1,7 @@
 package dev.wirecord.browser.instead.java.net;
 
 /** No address is written in a browser, but the classes that read packets could. */
+@SuppressWarnings("DoNotCallSuggester") // callers are compiled against the JDK's class
 public final class InetAddress {
 
     private InetAddress() {}

@@ -32,7 +32,7 @@ public final class Instant {
 
     @Override
     public String toString() {
-        String date = date(Math.floorMod(millis, CYCLE_MILLIS));
+        String date = date((double) Math.floorMod(millis, CYCLE_MILLIS));
         long year =
                 Integer.parseInt(date.substring(0, YEAR_DIGITS)) + CYCLE_YEARS * Math.floorDiv(millis, CYCLE_MILLIS);
         String digits = Long.toString(Math.abs(year));

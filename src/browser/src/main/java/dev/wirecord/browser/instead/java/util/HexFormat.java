@@ -41,7 +41,7 @@ public final class HexFormat {
     private String digits(long value, int count) {
         char[] text = new char[count];
         for (int i = 0; i < count; i++) {
-            text[i] = toLowHexDigit((int) (value >> 4 * (count - 1 - i)));
+            text[i] = toLowHexDigit((int) (value >> (4 * (count - 1 - i))));
         }
         return new String(text);
     }

@@ -40,6 +40,6 @@ public final class UUID {
     private static String digits(long bits, int from, int chars) {
         HexFormat hex = HexFormat.of();
         String first = hex.toHexDigits((char) (bits >> from));
-        return chars == 1 ? first : hex.toHexDigits((char) (bits >> from + 16)) + first;
+        return chars == 1 ? first : hex.toHexDigits((char) (bits >> (from + 16))) + first;
     }
 }

@@ -6,15 +6,15 @@ public final class BigEndian {
     private BigEndian() {}
 
     public static short getShort(byte[] bytes, int index) {
-        return (short) (bytes[index] << 8 | bytes[index + 1] & 0xff);
+        return (short) (bytes[index] << 8 | (bytes[index + 1] & 0xff));
     }
 
     public static int getInt(byte[] bytes, int index) {
-        return getShort(bytes, index) << 16 | getShort(bytes, index + 2) & 0xffff;
+        return getShort(bytes, index) << 16 | (getShort(bytes, index + 2) & 0xffff);
     }
 
     public static long getLong(byte[] bytes, int index) {
-        return (long) getInt(bytes, index) << 32 | getInt(bytes, index + 4) & 0xffffffffL;
+        return (long) getInt(bytes, index) << 32 | (getInt(bytes, index + 4) & 0xffffffffL);
     }
 
     public static void putShort(byte[] bytes, int index, short value) {

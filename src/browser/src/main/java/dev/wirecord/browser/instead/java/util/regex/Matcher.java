@@ -1,11 +1,14 @@
 package dev.wirecord.browser.instead.java.util.regex;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
@@ -15,7 +18,7 @@ public final class Matcher implements MatchResult {
     private final Pattern pattern;
     private final String text;
     private int from;
-    private JSObject match;
+    private @Nullable JSObject match;
 
     Matcher(Pattern pattern, String text) {
         this.pattern = pattern;
@@ -92,11 +95,11 @@ public final class Matcher implements MatchResult {
 
     @Override
     public String group() {
-        return group(0);
+        return requireNonNull(group(0));
     }
 
     @Override
-    public String group(int group) {
+    public @Nullable String group(int group) {
         return start(group) < 0 ? null : text.substring(start(group), end(group));
     }
 

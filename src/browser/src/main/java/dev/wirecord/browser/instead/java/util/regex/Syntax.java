@@ -35,10 +35,10 @@ record Syntax(String source, String flags) {
                 inClass = c != ']';
                 source.append(c == '[' ? "\\" : "").append(c);
             } else if (c != '+' || i == 0 || !isQuantifier(pattern, i - 1)) {
-                boolean isStray = c == ']' || c == '}' && !inBraces;
+                boolean isStray = c == ']' || (c == '}' && !inBraces);
                 source.append(isStray ? "\\" : "").append(c);
                 inClass = c == '[';
-                inBraces = c == '{' || inBraces && c != '}';
+                inBraces = c == '{' || (inBraces && c != '}');
             }
         }
         return source.toString();

@@ -38,7 +38,7 @@ final class HuffmanCode {
         for (int length = 2; length <= LONGEST; length++) {
             words += counts[length];
         }
-        return unused < 0 || unused > 0 && !(mayBeOne && words == 0);
+        return unused < 0 || (unused > 0 && !(mayBeOne && words == 0));
     }
 
     /** The symbol of the next word; -1 when there is no such word. */
@@ -53,7 +53,7 @@ final class HuffmanCode {
                 return symbols[index + code - first];
             }
             index += count;
-            first = first + count << 1;
+            first = (first + count) << 1;
             code <<= 1;
         }
         return -1;

@@ -1,8 +1,11 @@
 package dev.wirecord.browser.instead.java.util.zip;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads deflated data (RFC 1951), with the errors of zlib. */
 final class Inflate {
@@ -18,8 +21,8 @@ final class Inflate {
     };
     private static final int[] ORDER = {16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15};
 
-    private static HuffmanCode fixedLiterals;
-    private static HuffmanCode fixedDistances;
+    private static @Nullable HuffmanCode fixedLiterals;
+    private static @Nullable HuffmanCode fixedDistances;
 
     private final BitInput in;
     private final byte[] window = new byte[WINDOW];
@@ -28,8 +31,8 @@ final class Inflate {
     // What is left of the block: stored bytes, or words of its codes.
     private boolean last;
     private int stored;
-    private HuffmanCode literals;
-    private HuffmanCode distances;
+    private @Nullable HuffmanCode literals;
+    private @Nullable HuffmanCode distances;
 
     // What is left of a copy.
     private int length;
@@ -68,7 +71,7 @@ final class Inflate {
 
     /** A byte, or {@link #END} where there is none but a copy or the end of the block. */
     private int literal() throws IOException {
-        int symbol = literals.read(in);
+        int symbol = requireNonNull(literals).read(in);
         if (symbol < 0 || symbol >= MOST_LITERALS) {
             throw new ZipException("invalid literal/length code");
         }
@@ -84,12 +87,12 @@ final class Inflate {
     }
 
     private int distance() throws IOException {
-        int symbol = distances.read(in);
+        int symbol = requireNonNull(distances).read(in);
         if (symbol < 0 || symbol >= MOST_DISTANCES) {
             throw new ZipException("invalid distance code");
         }
         int extra = Math.max(0, symbol / 2 - 1);
-        int back = (symbol < 4 ? symbol : 2 + symbol % 2 << extra) + 1 + in.bits(extra);
+        int back = (symbol < 4 ? symbol : (2 + symbol % 2) << extra) + 1 + in.bits(extra);
         if (back > written) {
             throw new ZipException("invalid distance too far back");
         }

@@ -30,7 +30,7 @@ public final class LZ4SafeDecompressor {
                 if (at == end) {
                     return out - start;
                 }
-                int distance = bytes[at] & 0xff | (bytes[at + 1] & 0xff) << 8;
+                int distance = (bytes[at] & 0xff) | (bytes[at + 1] & 0xff) << 8;
                 at += 2;
                 int copied = token & LONG;
                 if (copied == LONG) {

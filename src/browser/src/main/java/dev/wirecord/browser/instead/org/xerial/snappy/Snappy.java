@@ -32,7 +32,7 @@ public final class Snappy {
             }
             int number = 0;
             for (int i = 0; i < more; i++) {
-                number |= (bytes[at++] & 0xff) << 8 * i;
+                number |= (bytes[at++] & 0xff) << (8 * i);
             }
             if ((tag & 3) == 0) {
                 int literals = more == 0 ? (tag >> 2) + 1 : number + 1;

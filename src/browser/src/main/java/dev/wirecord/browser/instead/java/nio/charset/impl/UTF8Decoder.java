@@ -1,5 +1,6 @@
 package dev.wirecord.browser.instead.java.nio.charset.impl;
 
+import org.jspecify.annotations.Nullable;
 import org.teavm.classlib.java.nio.charset.TCharset;
 import org.teavm.classlib.java.nio.charset.TCoderResult;
 import org.teavm.classlib.java.nio.charset.impl.TBufferedDecoder;
@@ -12,7 +13,7 @@ public final class UTF8Decoder extends TBufferedDecoder {
     }
 
     @Override
-    protected TCoderResult arrayDecode(
+    protected @Nullable TCoderResult arrayDecode(
             byte[] in, int from, int to, char[] out, int start, int end, Controller controller) {
         int at = from;
         int written = start;
@@ -74,7 +75,7 @@ public final class UTF8Decoder extends TBufferedDecoder {
     private static int point(byte[] in, int at, int size) {
         int point = size == 1 ? in[at] : in[at] & 0x7f >> size;
         for (int i = 1; i < size; i++) {
-            point = point << 6 | in[at + i] & 0x3f;
+            point = point << 6 | (in[at + i] & 0x3f);
         }
         return point;
     }
