@@ -83,8 +83,13 @@ final class ChildJvm {
             // Unlike Process.waitFor, this also waits in a thread that has been interrupted.
             process.onExit().orTimeout(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
         } catch (CompletionException timeout) {
-            process.destroyForcibly().onExit().join();
+            kill();
         }
+    }
+
+    /** Ends the process without a graceful shutdown, and waits until it is gone. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +50,7 @@ public final class KafkaBroker implements AutoCloseable {
     private final Path log;
     private final Thread shutdownHook = new Thread(this::discard, "kafka-broker-cleanup");
 
-    /** First the process that formats the storage, then the broker; absent before both. */
+    /** The broker's process; null until it is started. */
     private volatile ChildJvm child;
 
     private KafkaBroker(Node node, Ports ports) throws IOException {
@@ -106,7 +105,7 @@ public final class KafkaBroker implements AutoCloseable {
         try {
             KafkaBroker broker = new KafkaBroker(node, ports);
             try {
-                broker.formatStorage();
+                Files.writeString(broker.configuration, broker.serverProperties());
                 broker.runUntilItAnswers();
             } catch (Throwable failure) {
                 broker.close();
@@ -158,7 +157,7 @@ public final class KafkaBroker implements AutoCloseable {
         }
     }
 
-    /** Stops the broker, waits until its process is gone and deletes its folder. A second call does nothing. */
+    /** Kills the broker, waits until its process is gone and deletes its folder. A second call does nothing. */
     @Override
     public void close() {
         try {
@@ -177,22 +176,12 @@ public final class KafkaBroker implements AutoCloseable {
         return child.process().toHandle();
     }
 
-    private void formatStorage() throws IOException, InterruptedException {
-        Files.writeString(configuration, serverProperties());
-        List<String> arguments =
-                new ArrayList<>(List.of("format", "-t", node.clusterId(), "-c", configuration.toString()));
+    private void runUntilItAnswers() throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(configuration.toString(), "--cluster-id=" + node.clusterId()));
         if (node.isFirst()) {
             arguments.add("--standalone");
         }
-        child = ChildJvm.start(log, "kafka.tools.StorageTool", arguments.toArray(String[]::new));
-        Process format = child.process();
-        if (!format.waitFor(START_LIMIT.toSeconds(), TimeUnit.SECONDS) || format.exitValue() != 0) {
-            throw failure("its storage was not formatted");
-        }
-    }
-
-    private void runUntilItAnswers() throws IOException, InterruptedException {
-        child = ChildJvm.start(log, "kafka.Kafka", configuration.toString());
+        child = ChildJvm.start(log, BrokerMain.class.getName(), arguments.toArray(String[]::new));
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
         while (!ApiVersionsProbe.answers(address())) {
             requireComingUp();
@@ -217,7 +206,7 @@ public final class KafkaBroker implements AutoCloseable {
     private synchronized void discard() {
         ChildJvm running = child;
         if (running != null) {
-            running.stop();
+            running.kill();
         }
         delete(folder);
     }
