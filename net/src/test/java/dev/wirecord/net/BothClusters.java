@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,18 +33,33 @@ final class BothClusters implements AfterAllCallback {
     /** The tests' records are from 1970: half a minute after its start a broker would begin to delete them. */
     private static final Map<String, String> KEEPS_RECORDS = Map.of("log.initial.task.delay.ms", "3600000");
 
-    private final KafkaBroker real = KafkaBroker.start(KEEPS_RECORDS);
+    private final KafkaBroker real;
+    private final boolean ownsBroker;
     private final MockBroker mock = MockBroker.start();
 
-    /** Clusters that can coordinate groups. */
-    static BothClusters withCoordinator() {
-        BothClusters clusters = new BothClusters();
+    private BothClusters(KafkaBroker real, boolean ownsBroker) {
+        this.real = real;
+        this.ownsBroker = ownsBroker;
+    }
+
+    /** Compares with the {@link SharedBroker}, so names must differ from those of other test classes. */
+    static BothClusters shared() {
+        return new BothClusters(SharedBroker.get(), false);
+    }
+
+    /** Compares with a new broker, for tests of default configs and cluster-wide state. */
+    static BothClusters dedicated() {
+        return new BothClusters(KafkaBroker.start(KEEPS_RECORDS), true);
+    }
+
+    /** Waits until the broker's group coordinator is available. */
+    BothClusters withCoordinator() {
         try {
-            new VersionedCalls(clusters.real.bootstrapServers()).awaitCoordinator();
+            new VersionedCalls(real.bootstrapServers()).awaitCoordinator();
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-        return clusters;
+        return this;
     }
 
     /** Runs a program with the real broker, then with the mock. */
@@ -81,6 +97,8 @@ final class BothClusters implements AfterAllCallback {
     @Override
     public void afterAll(ExtensionContext context) {
         mock.close();
-        real.close();
+        if (ownsBroker) {
+            real.close();
+        }
     }
 }

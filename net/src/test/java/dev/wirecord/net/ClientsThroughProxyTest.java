@@ -12,6 +12,7 @@ import dev.wirecord.net.clients.ClientVersions;
 import dev.wirecord.net.clients.Programs;
 import dev.wirecord.net.clients.SharePrograms;
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ class ClientsThroughProxyTest {
 
     @BeforeAll
     static void start() {
-        broker = KafkaBroker.start();
+        broker = SharedBroker.get();
         proxy = KafkaProxy.to(broker.bootstrapServers());
         proxy.exchanges().listen(ClientsThroughProxyTest::encodeAgain);
     }
@@ -45,7 +46,6 @@ class ClientsThroughProxyTest {
     @AfterAll
     static void stop() {
         proxy.close();
-        broker.close();
     }
 
     static Stream<String> programs() {

@@ -6,6 +6,7 @@ import dev.wirecord.net.clients.ClientVersions;
 import dev.wirecord.net.clients.Programs;
 import dev.wirecord.net.clients.SharePrograms;
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import java.net.URLClassLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,14 +23,13 @@ class ClientsWithMockTest {
 
     @BeforeAll
     static void start() {
-        broker = KafkaBroker.start();
+        broker = SharedBroker.get();
         mock = MockBroker.start();
     }
 
     @AfterAll
     static void stop() {
         mock.close();
-        broker.close();
     }
 
     static Stream<String> programs() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ConsumerHeartbeatsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = BothClusters.withCoordinator();
+    private static final BothClusters clusters = BothClusters.shared().withCoordinator();
 
     private static ConsumerGroupHeartbeatRequestBuilder joining(String group, String member, String... topics) {
         return new ConsumerGroupHeartbeatRequestBuilder()
@@ -194,23 +194,23 @@ class ConsumerHeartbeatsAgreeTest {
     void onlyMembersCommit() throws Exception {
         clusters.see(servers -> {
             VersionedCalls calls = new VersionedCalls(servers);
-            calls.topic("committed");
+            calls.topic("owned");
             List<Object> seen = new ArrayList<>();
-            int epoch = beat(calls, joining("committing", "me", "committed")).memberEpoch();
-            seen.add(commit(calls, "committing", "me", epoch, 9, "committed"));
-            seen.add(commit(calls, "committing", "me", epoch, 8, "committed"));
-            seen.add(commit(calls, "committing", "me", epoch + 1, 9, "committed"));
-            seen.add(commit(calls, "committing", "me", epoch - 1, 9, "committed"));
-            seen.add(commit(calls, "committing", "me", -1, 9, "committed"));
-            seen.add(commit(calls, "committing", "", -1, 9, "committed"));
-            seen.add(commit(calls, "committing", "somebody", epoch, 9, "committed"));
+            int epoch = beat(calls, joining("committing", "me", "owned")).memberEpoch();
+            seen.add(commit(calls, "committing", "me", epoch, 9, "owned"));
+            seen.add(commit(calls, "committing", "me", epoch, 8, "owned"));
+            seen.add(commit(calls, "committing", "me", epoch + 1, 9, "owned"));
+            seen.add(commit(calls, "committing", "me", epoch - 1, 9, "owned"));
+            seen.add(commit(calls, "committing", "me", -1, 9, "owned"));
+            seen.add(commit(calls, "committing", "", -1, 9, "owned"));
+            seen.add(commit(calls, "committing", "somebody", epoch, 9, "owned"));
             calls.topic("later");
-            int next = change(calls, "committing", epoch, "committed", "later").memberEpoch();
+            int next = change(calls, "committing", epoch, "owned", "later").memberEpoch();
             seen.add(next > epoch);
-            seen.add(commit(calls, "committing", "me", epoch, 9, "committed"));
+            seen.add(commit(calls, "committing", "me", epoch, 9, "owned"));
             seen.add(commit(calls, "committing", "me", epoch, 9, "later"));
-            seen.add(commit(calls, "committing", "me", epoch, 9, "committed", "later"));
-            seen.add(commit(calls, "committing", "me", next, 9, "committed", "later"));
+            seen.add(commit(calls, "committing", "me", epoch, 9, "owned", "later"));
+            seen.add(commit(calls, "committing", "me", next, 9, "owned", "later"));
             return List.of(String.join("\n", seen.stream().map(String::valueOf).toList()));
         });
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupAdminAgreesTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = BothClusters.withCoordinator();
+    private static final BothClusters clusters = BothClusters.dedicated().withCoordinator();
 
     private static KafkaConsumer<String, String> consumer(String servers, String protocol, String group) {
         Map<String, Object> options = new HashMap<>();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class GroupRequestsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = BothClusters.withCoordinator();
+    private static final BothClusters clusters = BothClusters.shared().withCoordinator();
 
     private static OffsetCommitRequest commit(
             String group, int epoch, String member, String topic, UUID id, int partition, @Nullable String metadata) {

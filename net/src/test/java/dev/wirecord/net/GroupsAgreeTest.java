@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = new BothClusters();
+    private static final BothClusters clusters = BothClusters.shared();
 
     /** A consumer, and what it is told about its partitions. */
     private static final class Member implements AutoCloseable {

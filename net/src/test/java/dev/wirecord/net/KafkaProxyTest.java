@@ -14,6 +14,7 @@ import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import java.io.DataInputStream;
 import java.net.Socket;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,12 +49,7 @@ class KafkaProxyTest {
 
     @BeforeAll
     static void startBroker() {
-        broker = KafkaBroker.start();
-    }
-
-    @AfterAll
-    static void stopBroker() {
-        broker.close();
+        broker = SharedBroker.get();
     }
 
     @BeforeEach
@@ -204,9 +199,9 @@ class KafkaProxyTest {
     @Test
     void largeAnswersPassWhileTheyArriveAndCanBeSeen() throws Exception {
         String large = "x".repeat(500_000);
-        produce("large", large);
+        produce("streamed", large);
 
-        assertEquals(List.of(large), consume("large"));
+        assertEquals(List.of(large), consume("streamed"));
         assertTrue(proxy.exchanges().of(FetchRequest.class).stream()
                 .flatMap(fetch -> fetch.response().stream())
                 .flatMap(fetched -> fetched.responses().stream())

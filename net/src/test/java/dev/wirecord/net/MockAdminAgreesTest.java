@@ -45,7 +45,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class MockAdminAgreesTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = new BothClusters();
+    private static final BothClusters clusters = BothClusters.dedicated();
 
     @Test
     void topicsAreCreatedOrNot() throws Exception {

@@ -35,7 +35,7 @@ class MockAgreesTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension
-    private static final BothClusters clusters = new BothClusters();
+    private static final BothClusters clusters = BothClusters.shared();
 
     private static KafkaProducer<String, String> producer(String servers, Map<String, ?> options) {
         Map<String, Object> all = new HashMap<>(options);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class MockTransactionsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = new BothClusters();
+    private static final BothClusters clusters = BothClusters.shared();
 
     private static KafkaProducer<String, String> producer(String servers, String id) {
         return new KafkaProducer<>(

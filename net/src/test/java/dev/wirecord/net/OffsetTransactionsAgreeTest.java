@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OffsetTransactionsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = BothClusters.withCoordinator();
+    private static final BothClusters clusters = BothClusters.shared().withCoordinator();
 
     /** What is committed, with or without waiting for the end of transactions. */
     private static Object committed(String servers, String group, boolean requiresStable) throws Exception {
@@ -98,7 +98,7 @@ class OffsetTransactionsAgreeTest {
     void producersWithoutTransactionAreRefused() throws Exception {
         clusters.see(servers -> {
             VersionedCalls calls = new VersionedCalls(servers);
-            UUID id = calls.topic("refused");
+            UUID id = calls.topic("no-transaction");
             List<String> seen = new ArrayList<>();
             for (String group : List.of("refusing", "")) {
                 seen.addAll(calls.askAll(version -> new TxnOffsetCommitRequestBuilder()
@@ -106,7 +106,7 @@ class OffsetTransactionsAgreeTest {
                         .groupId(group)
                         .producerId(17)
                         .topics(List.of(new TxnOffsetCommitRequest_TxnOffsetCommitRequestTopicBuilder()
-                                .name("refused")
+                                .name("no-transaction")
                                 .topicId(id)
                                 .partitions(List.of(new TxnOffsetCommitRequest_TxnOffsetCommitRequestPartitionBuilder()
                                         .committedOffset(5)

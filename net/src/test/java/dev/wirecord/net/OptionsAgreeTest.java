@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class OptionsAgreeTest {
 
     @RegisterExtension
-    private static final BothClusters clusters = new BothClusters();
+    private static final BothClusters clusters = BothClusters.dedicated();
 
     @Test
     void optionsAreDescribedAndChanged() throws Exception {

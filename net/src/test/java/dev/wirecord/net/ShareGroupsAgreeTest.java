@@ -40,7 +40,7 @@ class ShareGroupsAgreeTest {
     private static final String ME = "DBuLHSCsTZaFnuZhvCr4Wg";
 
     @RegisterExtension
-    private static final BothClusters clusters = BothClusters.withCoordinator();
+    private static final BothClusters clusters = BothClusters.shared().withCoordinator();
 
     private static KafkaShareConsumer<String, String> consumer(String servers, String group, String mode) {
         return new KafkaShareConsumer<>(
@@ -118,13 +118,13 @@ class ShareGroupsAgreeTest {
     void whatAMemberLeavesBehindOthersGet() throws Exception {
         clusters.see(servers -> {
             List<Object> seen = new ArrayList<>();
-            try (KafkaShareConsumer<String, String> other = consumer(servers, "left", "explicit")) {
-                try (KafkaShareConsumer<String, String> consumer = consumer(servers, "left", "explicit")) {
-                    begin(servers, "left", consumer);
-                    produce(servers, "left", 0, 1);
+            try (KafkaShareConsumer<String, String> other = consumer(servers, "share-left", "explicit")) {
+                try (KafkaShareConsumer<String, String> consumer = consumer(servers, "share-left", "explicit")) {
+                    begin(servers, "share-left", consumer);
+                    produce(servers, "share-left", 0, 1);
                     poll(consumer).forEach(record -> seen.add(record.value() + " " + record.deliveryCount()));
                 }
-                other.subscribe(List.of("left"));
+                other.subscribe(List.of("share-left"));
                 for (ConsumerRecord<String, String> record : poll(other)) {
                     seen.add(record.value() + " " + record.deliveryCount());
                     other.acknowledge(record, AcknowledgeType.ACCEPT);
@@ -139,9 +139,9 @@ class ShareGroupsAgreeTest {
         clusters.see(servers -> {
             List<Object> seen = new ArrayList<>();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers));
-                    KafkaShareConsumer<String, String> consumer = consumer(servers, "described", "explicit")) {
-                begin(servers, "described", consumer);
-                for (ShareGroupDescription group : admin.describeShareGroups(List.of("described"))
+                    KafkaShareConsumer<String, String> consumer = consumer(servers, "share-described", "explicit")) {
+                begin(servers, "share-described", consumer);
+                for (ShareGroupDescription group : admin.describeShareGroups(List.of("share-described"))
                         .all()
                         .get()
                         .values()) {
@@ -149,7 +149,7 @@ class ShareGroupsAgreeTest {
                     group.members().forEach(member -> seen.add(member.assignment() + " " + member.host()));
                 }
                 admin.listGroups(ListGroupsOptions.forShareGroups()).all().get().stream()
-                        .filter(listed -> listed.groupId().equals("described"))
+                        .filter(listed -> listed.groupId().equals("share-described"))
                         .forEach(seen::add);
             }
             return seen;
@@ -170,11 +170,11 @@ class ShareGroupsAgreeTest {
             List<String> seen = new ArrayList<>();
             for (ShareGroupHeartbeatRequestBuilder request : List.of(
                     beat("", ME, 0),
-                    beat("refused", "", 0),
-                    beat("refused", ME, 0),
-                    beat("refused", ME, 1),
-                    beat("refused", ME, -1),
-                    beat("refused", ME, -2))) {
+                    beat("share-invalid", "", 0),
+                    beat("share-invalid", ME, 0),
+                    beat("share-invalid", ME, 1),
+                    beat("share-invalid", ME, -1),
+                    beat("share-invalid", ME, -2))) {
                 seen.add(VersionedCalls.plain(calls.ask(1, request.build())).replaceAll("errorMessage=[^,]*", ""));
             }
             return seen;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.kafka.InitProducerIdResponse;
 import dev.wirecord.kafka.ProduceResponse.PartitionProduceResponse;
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.ControlRecord;
 import dev.wirecord.record.ControlType;
@@ -48,7 +49,7 @@ class RecordsThroughBrokerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        broker = KafkaBroker.start();
+        broker = SharedBroker.get();
         kafka = new KafkaClient(broker);
         wirecord = new WirecordClient(broker);
     }
@@ -57,9 +58,6 @@ class RecordsThroughBrokerTest {
     static void stop() throws IOException {
         if (wirecord != null) {
             wirecord.close();
-        }
-        if (broker != null) {
-            broker.close();
         }
     }
 
