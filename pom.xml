@@ -47,8 +47,9 @@
     <checks.main>${error-prone} -XepOpt:NullAway:AnnotatedPackages=dev.wirecord -XepOpt:NullAway:UnannotatedSubPackages=dev.wirecord.kafka,dev.wirecord.explorer.template -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,org.openjdk.jmh.annotations.Param -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:UnannotatedClasses=${unchecked.classes}</checks.main>
     <checks.test>${error-prone} -XepOpt:NullAway:OnlyNullMarked=true</checks.test>
 
-    <!-- Two JVMs with tests run beside each other: threads that collect garbage would only take their cores. -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <!-- Test JVMs are short-lived and share the cores: the C2 compiler took half of their CPU time, and parallel GC gains nothing.
+         With C1 alone the code cache would shrink to 48 MB. -->
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.timeout.mode>disabled_on_debug</test.timeout.mode>
 
     <auto-service.version>1.1.1</auto-service.version>

@@ -14,11 +14,6 @@
   <name>Wirecord processor</name>
   <description>What javac runs: annotated records in, codecs out.</description>
 
-  <properties>
-    <!-- Tests run javac again and again on little code, for which the second compiler of the JVM costs more than it saves. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>

@@ -87,7 +87,7 @@
             <goal>verify</goal>
           </goals>
           <postBuildHookScript>verify</postBuildHookScript>
-          <mavenOpts>-Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.transfer.Slf4jMavenTransferListener=warn</mavenOpts>
+          <mavenOpts>${test.jvm} -Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.transfer.Slf4jMavenTransferListener=warn</mavenOpts>
           <streamLogsOnFailures>true</streamLogsOnFailures>
         </configuration>
         <executions>
