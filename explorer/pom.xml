@@ -149,6 +149,12 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Lets the test JVMs of one build share the generated site. -->
+            <build.id>${maven.build.timestamp}</build.id>
+          </systemPropertyVariables>
+        </configuration>
         <executions>
           <!-- Tests of the jar itself, which the tests before it was packaged cannot see. -->
           <execution>
