@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-api</artifactId>
   <name>Wirecord API guard</name>
-  <description>What programs rely on, written down, and a program of the first release that must go on working.</description>
+  <description>What programs rely on, written down, and programs and files of earlier releases that must keep working.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -34,6 +34,11 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-catalog</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-net</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.kafka.KafkaCodecs;
+import dev.wirecord.net.KafkaConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,12 @@ class ApiTest {
 
     @Test
     void catalog() throws IOException {
-        check("catalog.txt", describe(KafkaCodecs.class, Members::components));
+        check("catalog.txt", describe(KafkaCodecs.class, Members::ofGenerated));
+    }
+
+    @Test
+    void net() throws IOException {
+        check("net.txt", describe(KafkaConnection.class, Members::of));
     }
 
     @Test

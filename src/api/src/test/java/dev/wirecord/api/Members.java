@@ -7,6 +7,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -26,7 +27,9 @@ import java.util.stream.Stream;
 final class Members {
 
     /** Every object has these. */
-    private static final Set<String> OF_ALL = Set.of("equals", "hashCode", "toString", "values", "valueOf");
+    private static final Set<String> OF_ALL = Set.of("equals", "hashCode", "toString");
+
+    private static final Set<String> OF_ENUMS = Set.of("values", "valueOf");
 
     private Members() {}
 
@@ -46,8 +49,15 @@ final class Members {
 
     /** Everything in the type that a program can name, inherited members included. */
     static Set<String> of(Class<?> type) {
+        return of(type, lineage(type));
+    }
+
+    private static Set<String> of(Class<?> type, List<Class<?>> owners) {
         Set<String> lines = new TreeSet<>();
         supertypes(type).forEach(lines::add);
+        if (type.isRecord()) {
+            lines.add(componentOrder(type));
+        }
         if (type.isAnnotation()) {
             for (ElementType target : type.getAnnotation(Target.class).value()) {
                 lines.add("on " + target);
@@ -61,7 +71,7 @@ final class Members {
             }
         }
         Set<String> overridden = new HashSet<>();
-        for (Class<?> owner : lineage(type)) {
+        for (Class<?> owner : owners) {
             for (Field field : owner.getDeclaredFields()) {
                 if (isSeen.test(field.getModifiers()) && !field.isSynthetic()) {
                     lines.add(line(field));
@@ -71,6 +81,7 @@ final class Members {
                 boolean isOwn = isSeen.test(method.getModifiers()) && !method.isSynthetic();
                 if (isOwn
                         && !OF_ALL.contains(method.getName())
+                        && !(type.isEnum() && OF_ENUMS.contains(method.getName()))
                         && overridden.add(method.getName() + Arrays.toString(method.getParameterTypes()))) {
                     lines.add(line(method));
                 }
@@ -79,13 +90,29 @@ final class Members {
         return lines;
     }
 
-    /** The components of a record alone: Kafka adds some with each release, and a constructor with them. */
-    static Set<String> components(Class<?> type) {
-        return type.isRecord()
-                ? Arrays.stream(type.getRecordComponents())
-                        .map(component -> name(component.getGenericType()) + " " + component.getName())
-                        .collect(Collectors.toCollection(TreeSet::new))
-                : Set.of();
+    /**
+     * Describes a generated type compactly. A record's components imply its accessors and constructor. Other types omit
+     * what they inherit from the runtime, which has its own description, and abbreviate their own name as {@code this}.
+     */
+    static Set<String> ofGenerated(Class<?> type) {
+        Set<String> lines = new TreeSet<>();
+        if (type.isRecord()) {
+            supertypes(type).forEach(lines::add);
+            lines.add(componentOrder(type));
+            for (RecordComponent component : type.getRecordComponents()) {
+                lines.add(name(component.getGenericType()) + " " + component.getName());
+            }
+        } else {
+            of(type, List.of(type)).forEach(line -> lines.add(line.replace(name(type) + " ", "this ")));
+        }
+        return lines;
+    }
+
+    /** Lists the names in order, because swapping two components of one type changes no signature. */
+    private static String componentOrder(Class<?> type) {
+        return Arrays.stream(type.getRecordComponents())
+                .map(RecordComponent::getName)
+                .collect(Collectors.joining(", ", "components(", ")"));
     }
 
     private static Stream<String> supertypes(Class<?> type) {
