@@ -14,10 +14,10 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The program of the first release, compiled with the processor of today. */
+/** Compiles a program of an earlier release against the current modules. */
 final class Compilation {
 
-    /** The program: its source, its classes, its wire lock and what it prints. */
+    /** The program of the first release: its source, its classes, its wire lock and what it prints. */
     static final Path RELEASED = Path.of("released");
 
     private Compilation() {}
@@ -28,15 +28,14 @@ final class Compilation {
      * @return the folder of its classes
      */
     static Path in(Path project, Path lock) throws IOException {
+        return compile(RELEASED.resolve("src/org/example/shop"), project, "-Awirecord.lock=" + lock);
+    }
+
+    /** Compiles a copy of the files in {@code sourceDirectory}, and returns the directory of the classes. */
+    static Path compile(Path sourceDirectory, Path project, String processorOption) throws IOException {
         Path classes = Files.createDirectories(project.resolve("target").resolve("classes"));
         List<String> options = List.of(
-                "--release",
-                "17",
-                "-Xlint:all,-processing",
-                "-Werror",
-                "-d",
-                classes.toString(),
-                "-Awirecord.lock=" + lock);
+                "--release", "17", "-Xlint:all,-processing", "-Werror", "-d", classes.toString(), processorOption);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
@@ -46,17 +45,17 @@ final class Compilation {
                             null,
                             options,
                             null,
-                            files.getJavaFileObjectsFromPaths(sources(project.resolve("src"))))
+                            files.getJavaFileObjectsFromPaths(sources(sourceDirectory, project.resolve("src"))))
                     .call();
             assertTrue(isCompiled, messages::toString);
         }
         return classes;
     }
 
-    private static List<Path> sources(Path folder) throws IOException {
+    private static List<Path> sources(Path sourceDirectory, Path folder) throws IOException {
         Files.createDirectory(folder);
         List<Path> copies = new ArrayList<>();
-        try (DirectoryStream<Path> sources = Files.newDirectoryStream(RELEASED.resolve("src/org/example/shop"))) {
+        try (DirectoryStream<Path> sources = Files.newDirectoryStream(sourceDirectory)) {
             for (Path source : sources) {
                 copies.add(Files.copy(source, folder.resolve(source.getFileName())));
             }

@@ -14,14 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A program written against the first release, in the folder {@code released}: its source, what that release's compiler and
- * processor made of it, its wire lock and what it printed.
+ * Runs programs written against earlier releases, from their original class files and recompiled, and compares their
+ * output. {@code released/README.md} describes them.
  */
 class ReleasedProgramTest {
 
+    private static final String SHOP = "org.example.shop.Shop";
+    private static final String DEPOT = "org.example.depot.Depot";
+    private static final Path NET = Compilation.RELEASED.resolve("net");
+
     @Test
     void itsClassesAndCodecsRunOnTheseJars() throws Exception {
-        assertEquals(printed(), run(Compilation.RELEASED.resolve("classes")));
+        assertEquals(printed(Compilation.RELEASED), run(SHOP, Compilation.RELEASED.resolve("classes")));
     }
 
     @Test
@@ -30,24 +34,34 @@ class ReleasedProgramTest {
 
         Path classes = Compilation.in(folder, lock);
 
-        assertEquals(printed(), run(classes));
+        assertEquals(printed(Compilation.RELEASED), run(SHOP, classes));
         assertEquals(Files.readString(Compilation.RELEASED.resolve("wire.lock")), Files.readString(lock));
     }
 
-    private static String printed() throws IOException {
-        return Files.readString(Compilation.RELEASED.resolve("output.txt"));
+    @Test
+    void netProgramIsBinaryCompatible() throws Exception {
+        assertEquals(printed(NET), run(DEPOT, NET.resolve("classes")));
     }
 
-    private static String run(Path classes) throws Exception {
+    @Test
+    void netProgramIsSourceCompatible(@TempDir Path project) throws Exception {
+        Path classes = Compilation.compile(NET.resolve("src/org/example/depot"), project, "-proc:none");
+
+        assertEquals(printed(NET), run(DEPOT, classes));
+    }
+
+    private static String printed(Path program) throws IOException {
+        return Files.readString(program.resolve("output.txt"));
+    }
+
+    private static String run(String mainClass, Path classes) throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream standard = System.out;
         URL[] program = {classes.toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(program, ReleasedProgramTest.class.getClassLoader());
                 PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
             System.setOut(out);
-            loader.loadClass("org.example.shop.Shop")
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) new String[0]);
+            loader.loadClass(mainClass).getMethod("main", String[].class).invoke(null, (Object) new String[0]);
         } finally {
             System.setOut(standard);
         }
