@@ -1,5 +1,6 @@
 package dev.wirecord.record;
 
+import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,6 +70,19 @@ final class HeaderSection {
             at = value + Math.max(valueLength, 0);
         }
         return Collections.unmodifiableList(headers);
+    }
+
+    /** Writes the header count and the headers. */
+    static void write(ByteWriter out, List<RecordHeader> headers) {
+        out.writeVarint(headers.size());
+        for (int i = 0; i < headers.size(); i++) {
+            byte[] key = headers.get(i).key().getBytes(StandardCharsets.UTF_8);
+            out.writeVarint(key.length);
+            out.writeRaw(key);
+            ByteBuffer value = headers.get(i).value();
+            out.writeVarint(value == null ? -1 : value.remaining());
+            out.writeRaw(value);
+        }
     }
 
     /** A read-only view of a part of the array; null for a negative length. */

@@ -1,7 +1,9 @@
 package dev.wirecord.record;
 
+import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A record of a batch. It returns key, value and headers as views of the batch's bytes, or of the decompressed ones,
@@ -93,7 +95,50 @@ public final class Record {
 
     /** The headers in their order, including repeated names; empty before magic 2. */
     public List<RecordHeader> headers() {
-        return batch.magic() < 2 ? List.of() : HeaderSection.read(bytes, valueStart + Math.max(valueLength, 0));
+        return batch.magic() < 2 && !isCopy()
+                ? List.of()
+                : HeaderSection.read(bytes, valueStart + Math.max(valueLength, 0));
+    }
+
+    /**
+     * Returns a copy with another key, for {@link Records#map}. The batch is not modified.
+     *
+     * @param key its remaining bytes are copied, and its position does not move; null for no key
+     */
+    public Record withKey(ByteBuffer key) {
+        return copy(key, value(), headers());
+    }
+
+    /**
+     * Returns a copy with another value, for {@link Records#map}. The batch is not modified.
+     *
+     * @param value its remaining bytes are copied, and its position does not move; null for a tombstone
+     */
+    public Record withValue(ByteBuffer value) {
+        return copy(key(), value, headers());
+    }
+
+    /** Returns a copy with {@code headers} in place of its own, for {@link Records#map}. The batch is not modified. */
+    public Record withHeaders(List<RecordHeader> headers) {
+        return copy(key(), value(), Objects.requireNonNull(headers, "headers"));
+    }
+
+    private Record copy(ByteBuffer key, ByteBuffer value, List<RecordHeader> headers) {
+        ByteWriter out = new ByteWriter();
+        out.writeRaw(key);
+        int keyEnd = out.position();
+        out.writeRaw(value);
+        HeaderSection.write(out, headers);
+        return new Record(batch, out.toByteArray(), timestamp, offsetDelta, 0, lengthOf(key), keyEnd, lengthOf(value));
+    }
+
+    // In a batch, a length always precedes the key. A flag would add eight bytes to every record.
+    private boolean isCopy() {
+        return keyStart == 0;
+    }
+
+    private static int lengthOf(ByteBuffer buffer) {
+        return buffer == null ? -1 : buffer.remaining();
     }
 
     /**

@@ -22,17 +22,7 @@ import java.util.zip.CRC32C;
  *         .build();
  * }</pre>
  *
- * <p>{@link #like} begins a batch that another one becomes, such as without some of its records:
- *
- * <pre>{@code
- * RecordBatchBuilder rest = RecordBatchBuilder.like(batch);
- * for (var record : batch) {
- *     if (record.value() != null) {
- *         rest.keep(record);
- *     }
- * }
- * Records written = rest.build();
- * }</pre>
+ * <p>To drop or change records of existing batches, use {@link Records#filter} and {@link Records#map}.
  *
  * <p>A batch without records is only its header, 61 bytes, and never compressed. Use an instance from one thread at a
  * time.
@@ -51,6 +41,10 @@ public final class RecordBatchBuilder extends BatchSettings {
      * that its header says, and without records. {@link #keep} appends those that stay as they are, {@link #appendAt}
      * those that change. Offsets of records that are left out stay empty, as after compaction; brokers accept that from
      * each other, but not from producers.
+     *
+     * <p>Prefer {@link Records#filter} and {@link Records#map}. A caller of this method must call {@link
+     * RecordBatch#requireValid} first, or corrupt data gets a valid checksum, and must leave control batches unchanged,
+     * or {@code read_committed} consumers lose committed records.
      *
      * @param batch the batch, also one of magic 0 or 1, which becomes one of magic 2
      * @throws dev.wirecord.error.CorruptBatchException when its compression is unknown, or has to be undone to find its

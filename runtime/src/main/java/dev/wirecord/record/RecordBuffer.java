@@ -3,7 +3,6 @@ package dev.wirecord.record;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -201,15 +200,7 @@ final class RecordBuffer extends RecordTally {
 
     private int encode(List<RecordHeader> headers) {
         headerScratch.clear();
-        headerScratch.writeVarint(headers.size());
-        for (int i = 0; i < headers.size(); i++) {
-            byte[] key = headers.get(i).key().getBytes(StandardCharsets.UTF_8);
-            headerScratch.writeVarint(key.length);
-            headerScratch.writeRaw(key);
-            ByteBuffer value = headers.get(i).value();
-            headerScratch.writeVarint(value == null ? -1 : value.remaining());
-            headerScratch.writeRaw(value);
-        }
+        HeaderSection.write(headerScratch, headers);
         return headerScratch.position();
     }
 }

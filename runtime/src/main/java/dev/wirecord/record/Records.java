@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The value of a {@code records} field: the bytes of record batches, one after the other. Batches are parsed only
@@ -130,6 +132,51 @@ public final class Records implements Iterable<RecordBatch> {
             walk.advance();
         }
         return length - walk.position();
+    }
+
+    /**
+     * Returns a copy with only the records that match {@code predicate}, for a Fetch response. Dropped records leave
+     * offset gaps, as after log compaction; brokers reject such a batch in a Produce request.
+     *
+     * <ul>
+     *   <li>Every checksum is verified. The decompression limits apply, and the result inherits them.
+     *   <li>Control batches, such as transaction markers, and unchanged batches are copied byte for byte.
+     *   <li>A changed batch keeps its offset range, producer state, leader epoch, timestamp type, delete horizon and
+     *       compression. Magic 0 and 1 become magic 2.
+     *   <li>A batch that loses all its records remains as an empty batch, so that consumers advance past it.
+     *   <li>A truncated last batch is cut down to its offset and length, since its records cannot be verified.
+     * </ul>
+     *
+     * @param predicate called once for each record, in order, including those of aborted transactions; never for a
+     *     control record
+     * @throws dev.wirecord.error.CorruptBatchException when a batch is corrupt or exceeds the decompression limits
+     * @throws dev.wirecord.error.InvalidValueException when {@link RecordBatchBuilder} rejects a changed batch, for
+     *     example because its offsets do not increase
+     * @throws dev.wirecord.error.MissingLibraryException when a batch is compressed and the library is missing
+     */
+    public Records filter(Predicate<? super Record> predicate) {
+        return new BatchRewriter(predicate, UnaryOperator.identity())
+                .rewrite(this)
+                .withLimits(limits);
+    }
+
+    /**
+     * Returns a copy in which each record has the key, value and headers of the record that {@code mapper} returns.
+     * Offsets, timestamps and sequence numbers stay, so this works for Produce requests as well as Fetch responses.
+     * Batches are handled as in {@link #filter}, with the same exceptions.
+     *
+     * <pre>{@code
+     * Records withoutHeaders = records.map(record -> record.withHeaders(List.of()));
+     * }</pre>
+     *
+     * @param mapper called once for each record except control records, in order; returns its argument to leave the
+     *     record unchanged, and never null
+     * @see Record#withKey
+     * @see Record#withValue
+     * @see Record#withHeaders
+     */
+    public Records map(UnaryOperator<Record> mapper) {
+        return new BatchRewriter(record -> true, mapper).rewrite(this).withLimits(limits);
     }
 
     private BatchWalk walk() {

@@ -1,0 +1,103 @@
+package dev.wirecord.record;
+
+import dev.wirecord.io.ByteWriter;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Implements {@link Records#filter} and {@link Records#map}. */
+@NullMarked
+final class BatchRewriter {
+
+    private final Predicate<? super Record> predicate;
+    private final UnaryOperator<Record> mapper;
+
+    BatchRewriter(Predicate<? super Record> predicate, UnaryOperator<Record> mapper) {
+        this.predicate = Objects.requireNonNull(predicate, "predicate");
+        this.mapper = Objects.requireNonNull(mapper, "mapper");
+    }
+
+    /** Returns the batches with the records that match the predicate, as changed by the mapper. */
+    Records rewrite(Records records) {
+        ByteWriter out = new ByteWriter(records.sizeInBytes());
+        int end = 0;
+        for (RecordBatch batch : records) {
+            verifyChecksums(batch);
+            if (batch.isControl()) {
+                out.writeRaw(batch.buffer());
+            } else {
+                rewrite(batch, out);
+            }
+            end += batch.sizeInBytes();
+        }
+        // The records of a truncated batch would leave unfiltered. Its offset and length stay, so that a client can
+        // still distinguish a batch that exceeds its fetch size from the end of the log.
+        out.writeRaw(records.buffer().slice(end, Math.min(records.sizeInBytes() - end, BatchHeader.PREFIX_SIZE)));
+        return Records.of(out.toByteArray());
+    }
+
+    private void rewrite(RecordBatch batch, ByteWriter out) {
+        // Created at the first change, so that an unchanged batch is not encoded and compressed again.
+        RecordBatchBuilder builder = null;
+        RecordIterator records = new RecordIterator(batch, batch.open());
+        try {
+            for (int index = 0; records.hasNext(); index++) {
+                Record original = records.next();
+                Record result = predicate.test(original) ? map(original) : null;
+                if (builder == null && !original.equals(result)) {
+                    builder = copyFirstRecords(batch, index);
+                }
+                if (builder != null && result != null) {
+                    builder.appendAt(
+                            original.offset(), original.timestamp(), result.key(), result.value(), result.headers());
+                }
+            }
+        } finally {
+            // A decompressor may hold native memory when the caller's function throws.
+            records.close();
+        }
+        if (builder == null) {
+            out.writeRaw(batch.buffer());
+        } else {
+            builder.writeTo(out);
+        }
+    }
+
+    private Record map(Record record) {
+        Record result = mapper.apply(record);
+        if (result == null) {
+            throw new NullPointerException(
+                    "mapper returned null for offset " + record.offset() + "; use filter to drop records");
+        }
+        return result;
+    }
+
+    private static RecordBatchBuilder copyFirstRecords(RecordBatch batch, int count) {
+        RecordBatchBuilder builder = RecordBatchBuilder.like(batch);
+        if (count > 0) {
+            try (RecordCursor cursor = batch.cursor()) {
+                while (builder.recordCount() < count && cursor.next()) {
+                    builder.appendAt(
+                            cursor.offset(), cursor.timestamp(), cursor.key(), cursor.value(), cursor.headers());
+                }
+            }
+        }
+        return builder;
+    }
+
+    private static void verifyChecksums(RecordBatch batch) {
+        batch.requireValid();
+        if (batch instanceof LegacyBatch wrapper && batch.compression() != Compression.NONE) {
+            // Consumers verify the checksum of each inner message, which is lost in the conversion to magic 2.
+            LegacyMessages messages = LegacyMessages.of(wrapper);
+            int index = 0;
+            for (RecordBatch message : Records.of(messages.bytes(), messages.from(), messages.to() - messages.from())) {
+                if (!message.isChecksumValid()) {
+                    throw batch.corrupt("the checksum of the inner message does not match its bytes", index);
+                }
+                index++;
+            }
+        }
+    }
+}
