@@ -11,9 +11,7 @@ import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
-import dev.wirecord.io.ByteWriter;
 import dev.wirecord.record.Compression;
-import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
@@ -23,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -105,30 +104,33 @@ class ManualTest {
                 .append(3, null, new byte[] {3})
                 .build();
         // tag::manual[]
-        ByteWriter out = new ByteWriter();
-        for (RecordBatch batch : records) {
-            RecordBatchBuilder rest = RecordBatchBuilder.like(batch);
-            for (var record : batch) {
-                if (isWanted(record)) {
-                    rest.keep(record);
-                }
-            }
-            rest.writeTo(out);
-        }
-        Records wanted = Records.of(out.toByteArray());
+        Records wanted = records.filter(record -> record.value() != null);
         // end::manual[]
         List<Long> offsets = new ArrayList<>();
         MemoryRecords.readableRecords(wanted.buffer()).records().forEach(record -> offsets.add(record.offset()));
         assertEquals(List.of(0L, 2L), offsets);
     }
 
-    private static boolean isWanted(Record record) {
-        return record.value() != null;
+    @Test
+    void maskedValuesAndAnUnchangedTombstone() {
+        Records records = new RecordBatchBuilder()
+                .append(1, null, new byte[] {1})
+                .append(2, (byte[]) null, null)
+                .append(3, null, new byte[] {3})
+                .build();
+        // tag::manual[]
+        ByteBuffer mask = StandardCharsets.UTF_8.encode("***");
+        Records masked = records.map(record -> record.value() == null ? record : record.withValue(mask));
+        // end::manual[]
+        List<ByteBuffer> values = new ArrayList<>();
+        MemoryRecords.readableRecords(masked.buffer()).records().forEach(record -> values.add(record.value()));
+        ByteBuffer asterisks = ByteBuffer.wrap(new byte[] {'*', '*', '*'});
+        assertEquals(Arrays.asList(asterisks, null, asterisks), values);
     }
 
     /** The manual may break lines elsewhere. */
     @ParameterizedTest
-    @CsvSource({"kafka.md, 2", "wire.md, 3"})
+    @CsvSource({"kafka.md, 2", "wire.md, 4"})
     void everyProgramOfAPageIsInATest(String page, int count) throws IOException {
         String tests = withoutSpaces(Files.readString(TESTS.resolve("ManualTest.java"))
                 + Files.readString(TESTS.resolve("ChangedPartsTest.java")));
