@@ -71,14 +71,15 @@ public final class Conversation {
      * @throws MalformedMessageException when the frame is too short for a request
      */
     public synchronized Exchange request(ByteBuffer frame) {
-        if (tokens.isNext(frame)) {
-            Exchange token = new Exchange(client, new RequestId(-1, -1, -1), frame, true, true, clock.instant());
+        FrameKind kind = tokens.next(frame);
+        if (kind == FrameKind.TOKEN) {
+            Exchange token = new Exchange(client, new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
             open.add(token);
             return token;
         }
         RequestId id = RequestId.peek(frame);
         Exchange exchange = new Exchange(
-                client, id, frame, false, id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame), clock.instant());
+                client, id, frame, kind, id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame), clock.instant());
         if (exchange.expectsResponse()) {
             open.add(exchange);
         }
@@ -118,6 +119,8 @@ public final class Conversation {
         if (exchange.isAnswered() || !open.contains(exchange)) {
             throw new IllegalArgumentException(exchange + " is not open");
         }
+        // A server creates its responses itself, so they never pass through response().
+        tokens.response(exchange.id(), frame);
         exchange.answer(frame, clock.instant());
         return ready();
     }

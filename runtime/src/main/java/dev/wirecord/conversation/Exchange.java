@@ -1,5 +1,6 @@
 package dev.wirecord.conversation;
 
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
@@ -20,17 +21,17 @@ public final class Exchange {
     private final String client;
     private final RequestId id;
     private final ByteBuffer frame;
-    private final boolean isToken;
+    private final FrameKind kind;
     private final boolean expectsResponse;
     private final Instant time;
     private volatile @Nullable Answer answer;
 
-    Exchange(String client, RequestId id, ByteBuffer frame, boolean isToken, boolean expectsResponse, Instant time) {
+    Exchange(String client, RequestId id, ByteBuffer frame, FrameKind kind, boolean expectsResponse, Instant time) {
         this.client = client;
         this.time = time;
         this.id = id;
         this.frame = frame;
-        this.isToken = isToken;
+        this.kind = kind;
         this.expectsResponse = expectsResponse;
     }
 
@@ -54,9 +55,17 @@ public final class Exchange {
         return frame.duplicate();
     }
 
-    /** Whether the frame is a raw token of SASL, which has no header, and is answered by another one. */
+    /**
+     * Returns whether the frame is a raw SASL token, which has no header and whose response is another token. Frames that look
+     * like no request count as tokens even if no handshake was seen.
+     */
     public boolean isToken() {
-        return isToken;
+        return kind == FrameKind.TOKEN;
+    }
+
+    /** Returns whether any byte of the frame can be part of a raw SASL token. */
+    boolean mayBeToken() {
+        return kind != FrameKind.REQUEST;
     }
 
     /** Whether a server answers at all: it does not answer a Produce request whose {@code acks} are 0. */
@@ -92,7 +101,14 @@ public final class Exchange {
      * @throws dev.wirecord.error.KafkaCodecException as {@link Frames#decodeRequest} does
      */
     public RequestFrame<?> request(Frames frames) {
-        return frames.decodeRequest(frame());
+        try {
+            return frames.decodeRequest(frame());
+        } catch (MalformedMessageException e) {
+            // The reason quotes bytes, such as those misread as a length, and servers log it.
+            throw mayBeToken() || Secrets.areIn(id.apiKey())
+                    ? e.at("malformed data, not quoted because it may be secret", e.offset(), e.remaining())
+                    : e;
+        }
     }
 
     /**
@@ -104,9 +120,12 @@ public final class Exchange {
         return frames.decodeResponse(response.duplicate(), id.apiKey(), id.apiVersion());
     }
 
-    /** The request's numbers. */
+    /** Returns the request id, unless its bytes may be part of a SASL token. */
     @Override
     public String toString() {
-        return isToken ? "a SASL token" : id.toString();
+        if (kind == FrameKind.AMBIGUOUS) {
+            return "a request or SASL token";
+        }
+        return isToken() ? "a SASL token" : id.toString();
     }
 }

@@ -89,10 +89,12 @@ public final class RecordingReader implements Closeable {
             ByteBuffer request = ByteBuffer.wrap(bytes(data, data.readInt()));
             int answerLength = data.readInt();
             ByteBuffer answer = answerLength < 0 ? null : ByteBuffer.wrap(bytes(data, answerLength));
-            boolean isToken = (flags & RecordingFormat.TOKEN) != 0;
+            // Earlier releases recorded some tokens as requests, in clear text.
+            boolean isToken = (flags & RecordingFormat.TOKEN) != 0 || TokenDetector.isUnexpectedToken(request);
+            FrameKind kind = isToken ? FrameKind.TOKEN : FrameKind.REQUEST;
             RequestId id = isToken ? new RequestId(-1, -1, -1) : RequestId.peek(request);
             boolean expectsResponse = (flags & RecordingFormat.EXPECTS_RESPONSE) != 0;
-            Exchange exchange = new Exchange(client, id, request, isToken, expectsResponse, time);
+            Exchange exchange = new Exchange(client, id, request, kind, expectsResponse, time);
             if (latency >= 0 || answer != null) {
                 exchange.answer(answer, time.plusNanos(latency));
             }

@@ -1,34 +1,33 @@
 package dev.wirecord.conversation;
 
+import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.frame.HeaderVersions;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
 import dev.wirecord.schema.MessageType;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Takes secrets out of frames, so that they can be shown or stored: what SASL and SCRAM exchange, delegation tokens, secret
- * options of brokers, and what records say. Asterisks stand in their place, and the frames can still be decoded.
+ * Replaces secrets in frames with asterisks, so that the frames can be shown or stored: SASL tokens, SCRAM credentials,
+ * delegation tokens, password configs, and record values. Valid frames can still be decoded afterwards.
  *
- * <p>Where the frame of an API with secrets cannot be read, its whole body becomes asterisks. Unknown APIs stay as they are.
+ * <p>Redaction fails closed. A frame without a valid request header is masked whole, except for its size prefix, and so is its
+ * response. An undecodable frame of an API that can carry secrets is masked after its correlation id. Unknown APIs with a valid
+ * header stay as they are.
  *
  * <p>Immutable and safe for use by many threads.
  */
 public final class Redactor {
 
-    private static final String HIDDEN = "***";
     private static final int SIZE_PREFIX = Integer.BYTES;
-    private static final int REQUEST_ID_END = SIZE_PREFIX + Long.BYTES;
     private static final int CORRELATION_ID_END = SIZE_PREFIX + Integer.BYTES;
 
     private static final Set<Integer> WITH_RECORDS =
@@ -54,31 +53,62 @@ public final class Redactor {
 
     /** The frame of the request without secrets. */
     public ByteBuffer request(Exchange exchange) {
-        return exchange.isToken()
-                ? hideFrom(SIZE_PREFIX, exchange.frame().slice())
-                : redact(exchange.id(), MessageType.REQUEST, exchange.frame().slice(), REQUEST_ID_END);
+        ByteBuffer frame = exchange.frame().slice();
+        return hasValidHeader(exchange) ? redact(exchange, MessageType.REQUEST, frame) : hideFrom(SIZE_PREFIX, frame);
     }
 
     /** The frame of the answer without secrets; empty without an answer. */
     public Optional<ByteBuffer> answer(Exchange exchange) {
         return exchange.answer()
                 .map(ByteBuffer::slice)
-                .map(frame -> exchange.isToken()
-                        ? hideFrom(SIZE_PREFIX, frame)
-                        : redact(exchange.id(), MessageType.RESPONSE, frame, CORRELATION_ID_END));
+                .map(frame -> hasValidHeader(exchange)
+                        ? redact(exchange, MessageType.RESPONSE, frame)
+                        : hideFrom(SIZE_PREFIX, frame));
     }
 
-    private ByteBuffer redact(RequestId id, MessageType type, ByteBuffer frame, int idEnd) {
+    private boolean hasValidHeader(Exchange exchange) {
+        RequestId id = exchange.id();
+        if (exchange.mayBeToken() || id.apiKey() < 0 || id.apiVersion() < 0) {
+            return false;
+        }
+        ByteBuffer frame = exchange.frame().slice();
+        try {
+            ByteReader in = ByteReader.of(frame, ReadProfile.KAFKA, ReadLimits.DEFAULT);
+            RequestHeader.CODEC.read(in.skip(SIZE_PREFIX), headerVersion(id));
+            return true;
+        } catch (KafkaCodecException e) {
+            // Recordings are redacted a second time when they are shown.
+            return TokenDetector.isMaskedAfterId(frame);
+        }
+    }
+
+    private int headerVersion(RequestId id) {
+        Versions flexible = registry.api(id.apiKey())
+                .flatMap(Api::request)
+                .filter(request -> request.versions().contains(id.apiVersion()))
+                .map(request -> registry.request(id.apiKey()).schema().flexible())
+                .orElse(Versions.NONE);
+        return HeaderVersions.request(id.apiKey(), id.apiVersion(), flexible);
+    }
+
+    private ByteBuffer redact(Exchange exchange, MessageType type, ByteBuffer frame) {
+        RequestId id = exchange.id();
         boolean hasRecords = !keepsRecords && WITH_RECORDS.contains(id.apiKey());
         if (!hasRecords && !Secrets.areIn(id.apiKey())) {
             return frame;
         }
+        boolean isResponse = type == MessageType.RESPONSE;
+        // A broker's error message can quote the config value that it rejects.
+        boolean masksErrorMessages = isResponse
+                && Secrets.carriesConfigs(id.apiKey())
+                && !request(exchange).equals(exchange.frame());
+        FieldMasker masker = new FieldMasker(id.apiKey(), keepsRecords, masksErrorMessages);
         try {
-            FrameBody read = FrameBody.read(registry, type, id, frame);
-            MessageSchema message = read.message();
-            return read.with(hide(message, message.body(), read.values()), id.apiVersion(), frame);
+            FrameBody body = FrameBody.read(registry, type, id, frame);
+            return body.with(masker.mask(body), id.apiVersion(), frame);
         } catch (KafkaCodecException e) {
-            return hideFrom(idEnd, frame);
+            // The client id is masked, too: with a corrupt length it extends into the body.
+            return hideFrom(isResponse ? CORRELATION_ID_END : TokenDetector.ID_END, frame);
         }
     }
 
@@ -88,31 +118,5 @@ public final class Redactor {
                 .put(frame.slice(0, kept))
                 .put(RecordValues.asterisks(frame.remaining() - kept))
                 .flip();
-    }
-
-    private FieldValues hide(MessageSchema message, StructSchema struct, FieldValues values) {
-        Map<String, Object> fields = new LinkedHashMap<>(values.fields());
-        for (FieldSchema field : struct.fields()) {
-            fields.computeIfPresent(field.name(), (name, value) -> hide(message, field, values, value));
-        }
-        return new FieldValues(fields, values.unknownTags());
-    }
-
-    private Object hide(MessageSchema message, FieldSchema field, FieldValues parent, Object value) {
-        StructSchema parts = field.struct();
-        if (parts != null) {
-            return value instanceof List<?> elements
-                    ? elements.stream()
-                            .map(each -> hide(message, parts, (FieldValues) each))
-                            .toList()
-                    : hide(message, parts, (FieldValues) value);
-        }
-        if (field.type() == ScalarType.RECORDS) {
-            return keepsRecords ? value : RecordValues.hide((ByteBuffer) value);
-        }
-        if (!Secrets.has(message.name(), field.name(), parent)) {
-            return value;
-        }
-        return value instanceof String ? HIDDEN : RecordValues.asterisks(HIDDEN.length());
     }
 }

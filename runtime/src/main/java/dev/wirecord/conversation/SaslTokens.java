@@ -5,53 +5,56 @@ import dev.wirecord.io.ByteReader;
 import java.nio.ByteBuffer;
 
 /**
- * After version 0 of SaslHandshake, the tokens of SASL travel in frames without a header (KIP-43, KIP-152), and no frame says
- * that it is the last. PLAIN has one. Those of the other mechanisms are told from requests by their first bytes: text, or
- * Kerberos' 0x60 and 0x0504, which are far from any API key.
+ * Tracks when a connection expects raw SASL tokens. After SaslHandshake v0, tokens are sent in frames without a header (KIP-43,
+ * KIP-152), and the last one is not marked: PLAIN has one, and those of other mechanisms end with the next request.
+ *
+ * <p>Tokens are expected from the handshake request on, because a client may pipeline them and a capture may lack the response.
  */
 final class SaslTokens {
 
-    /** More than Kafka has, and less than any token begins with. */
-    private static final int NO_API_KEY = 1000;
+    private static final int ERROR_CODE = 2 * Integer.BYTES;
 
     private enum State {
         NONE,
-        ONE,
-        UNTIL_REQUEST
+        HANDSHAKE_SENT,
+        HANDSHAKE_ACCEPTED,
+        MORE_TOKENS
     }
 
-    private State offered = State.NONE;
     private State state = State.NONE;
+    private boolean isPlain;
 
-    /** Whether the client's next frame is a token. */
-    boolean isNext(ByteBuffer frame) {
-        boolean isToken = state == State.ONE || (state == State.UNTIL_REQUEST && !isRequest(frame));
-        if (state == State.ONE || !isToken) {
-            state = State.NONE;
-        }
-        return isToken;
+    /** Classifies the client's next frame, and advances the state. */
+    FrameKind next(ByteBuffer frame) {
+        FrameKind kind = classify(frame.slice());
+        state = state != State.NONE && kind == FrameKind.TOKEN && !isPlain ? State.MORE_TOKENS : State.NONE;
+        return kind;
     }
 
-    private static boolean isRequest(ByteBuffer frame) {
-        return frame.remaining() >= Integer.BYTES + Long.BYTES
-                && RequestId.peek(frame).apiKey() >= 0
-                && RequestId.peek(frame).apiKey() < NO_API_KEY;
+    private FrameKind classify(ByteBuffer frame) {
+        if (state == State.NONE) {
+            return TokenDetector.isUnexpectedToken(frame) ? FrameKind.TOKEN : FrameKind.REQUEST;
+        }
+        if ((state == State.HANDSHAKE_ACCEPTED && isPlain) || !TokenDetector.isUnexpectedRequest(frame)) {
+            return FrameKind.TOKEN;
+        }
+        return state == State.MORE_TOKENS ? FrameKind.REQUEST : FrameKind.AMBIGUOUS;
     }
 
     /** Takes a request, which may be the handshake. */
     void request(RequestId id, ByteBuffer frame) {
         if (isHandshake(id)) {
+            state = State.HANDSHAKE_SENT;
             ByteReader in = ByteReader.of(frame).skip(Integer.BYTES);
             RequestHeader.CODEC.read(in, 1);
-            offered = in.readString().equals("PLAIN") ? State.ONE : State.UNTIL_REQUEST;
+            isPlain = in.readString().equals("PLAIN");
         }
     }
 
-    /** Takes a response; when it accepts the handshake, tokens follow. */
+    /** Takes a response, which may accept or reject the handshake. It has no effect after a pipelined token. */
     void response(RequestId id, ByteBuffer frame) {
-        if (isHandshake(id)) {
-            boolean isAccepted = ByteReader.of(frame).skip(2 * Integer.BYTES).readInt16() == 0;
-            state = isAccepted ? offered : State.NONE;
+        if (state == State.HANDSHAKE_SENT && isHandshake(id) && frame.remaining() >= ERROR_CODE + Short.BYTES) {
+            state = frame.slice().getShort(ERROR_CODE) == 0 ? State.HANDSHAKE_ACCEPTED : State.NONE;
         }
     }
 

@@ -1,59 +1,66 @@
 package dev.wirecord.conversation;
 
 import dev.wirecord.explain.FieldValues;
-import java.util.Map;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Knows which fields of Kafka's APIs hold what nobody else may see. */
+/** Identifies the fields of Kafka's APIs that hold secrets. It goes by API key, because a registry may rename messages. */
 final class Secrets {
 
-    /** The fields by the name of their message. An envelope carries any request, and thus any secret. */
-    private static final Map<String, Set<String>> FIELDS = Map.of(
-            "SaslAuthenticateRequest", Set.of("AuthBytes"),
-            "SaslAuthenticateResponse", Set.of("AuthBytes"),
-            "AlterUserScramCredentialsRequest", Set.of("Salt", "SaltedPassword"),
-            "CreateDelegationTokenResponse", Set.of("Hmac"),
-            "RenewDelegationTokenRequest", Set.of("Hmac"),
-            "ExpireDelegationTokenRequest", Set.of("Hmac"),
-            "DescribeDelegationTokenResponse", Set.of("Hmac"),
-            "EnvelopeRequest", Set.of("RequestData"),
-            "EnvelopeResponse", Set.of("ResponseData"));
-
-    private static final Set<String> CONFIGURING = Set.of("AlterConfigsRequest", "IncrementalAlterConfigsRequest");
-
-    /** The options that Kafka's {@code DescribeConfigs} keeps to itself, as their names tell. */
-    private static final Pattern SECRET_OPTION =
-            Pattern.compile("password|secret|jaas|credential|\\.key$|certificate", Pattern.CASE_INSENSITIVE);
-
-    private static final Set<Integer> APIS = Set.of(
+    /** The APIs whose bytes fields are credentials. An envelope carries any request, and thus any secret. */
+    private static final Set<Integer> CREDENTIAL_APIS = Set.of(
             ApiKeys.SASL_AUTHENTICATE,
             ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
             ApiKeys.CREATE_DELEGATION_TOKEN,
             ApiKeys.RENEW_DELEGATION_TOKEN,
             ApiKeys.EXPIRE_DELEGATION_TOKEN,
             ApiKeys.DESCRIBE_DELEGATION_TOKEN,
-            ApiKeys.ENVELOPE,
+            ApiKeys.ENVELOPE);
+
+    private static final Set<String> PUBLIC_BYTES = Set.of("RequestPrincipal", "ClientHostAddress");
+
+    private static final Set<Integer> CONFIG_APIS = Set.of(
             ApiKeys.ALTER_CONFIGS,
-            ApiKeys.INCREMENTAL_ALTER_CONFIGS);
+            ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+            ApiKeys.DESCRIBE_CONFIGS,
+            ApiKeys.CREATE_TOPICS,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT,
+            ApiKeys.STREAMS_GROUP_DESCRIBE);
+
+    /** Matches Kafka's configs of type PASSWORD under any listener prefix, and similarly named configs of plugins. */
+    private static final Pattern SECRET_CONFIG =
+            Pattern.compile("password|passphrase|secret|jaas|credential|\\.key$|certificate", Pattern.CASE_INSENSITIVE);
 
     private Secrets() {}
 
-    /** Whether an API has secrets at all. */
+    /** Returns whether an API can carry secrets. */
     static boolean areIn(int apiKey) {
-        return APIS.contains(apiKey);
+        return CREDENTIAL_APIS.contains(apiKey) || carriesConfigs(apiKey);
+    }
+
+    static boolean carriesConfigs(int apiKey) {
+        return CONFIG_APIS.contains(apiKey);
     }
 
     /**
-     * Whether a field is one.
+     * Returns whether a field holds a secret.
      *
-     * @param struct the values of the struct that it is in
+     * @param struct the values of the struct that contains the field
+     * @param isSensitive whether that struct, or one around it, is a config that the broker marks as sensitive
      */
-    static boolean has(String message, String field, FieldValues struct) {
-        boolean isSecretOption = CONFIGURING.contains(message)
-                && field.equals("Value")
-                && struct.get("Name") instanceof String option
-                && SECRET_OPTION.matcher(option).find();
-        return isSecretOption || FIELDS.getOrDefault(message, Set.of()).contains(field);
+    static boolean isSecret(int apiKey, FieldSchema field, FieldValues struct, boolean isSensitive) {
+        if (CREDENTIAL_APIS.contains(apiKey)) {
+            return field.type() == ScalarType.BYTES && !PUBLIC_BYTES.contains(field.name());
+        }
+        return carriesConfigs(apiKey)
+                && field.name().equals("Value")
+                && (isSensitive || namesSecretConfig(struct, "Name") || namesSecretConfig(struct, "Key"));
+    }
+
+    private static boolean namesSecretConfig(FieldValues struct, String field) {
+        return struct.get(field) instanceof String name
+                && SECRET_CONFIG.matcher(name).find();
     }
 }

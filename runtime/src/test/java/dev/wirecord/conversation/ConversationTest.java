@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -95,6 +96,42 @@ class ConversationTest {
             conversation.answer(conversation.response(frame("723d")), frame("723d"));
         }
         assertFalse(conversation.request(request(METADATA, 1, 2, "")).isToken());
+    }
+
+    @Test
+    void aLateHandshakeResponseDoesNotExpectThePipelinedTokenAgain() {
+        conversation.request(request(SASL_HANDSHAKE, 0, 1, "0005 504c41494e"));
+        assertTrue(conversation.request(frame("00 75 00 70")).isToken());
+        conversation.response(response(1, "0000 00000000"));
+
+        assertFalse(conversation.request(request(METADATA, 1, 2, "")).isToken());
+    }
+
+    @Test
+    void anyFrameIsATokenAfterAServerAcceptsPlain() {
+        Exchange handshake = conversation.request(request(SASL_HANDSHAKE, 0, 1, "0005 504c41494e"));
+        conversation.answer(handshake, response(1, "0000 00000000"));
+
+        assertTrue(conversation.request(request(METADATA, 1, 2, "")).isToken());
+    }
+
+    /** A listener without SASL rejects the handshake and executes the request, so a gateway must still see its API key. */
+    @Test
+    void aRequestPipelinedAfterAHandshakeIsDispatchedButMasked() {
+        conversation.request(request(SASL_HANDSHAKE, 0, 1, "0005 504c41494e"));
+        Exchange exchange = conversation.request(request(METADATA, 1, 2, ""));
+
+        assertEquals(new RequestId(METADATA, 1, 2), exchange.id());
+        assertEquals(frame("2a".repeat(10)), new Redactor(CodecRegistry.of()).request(exchange));
+    }
+
+    @Test
+    void aRequestAfterARejectedHandshakeIsNotMasked() {
+        Exchange handshake = conversation.request(request(SASL_HANDSHAKE, 0, 1, "0005 504c41494e"));
+        conversation.answer(handshake, response(1, "0022 00000000"));
+        Exchange exchange = conversation.request(request(METADATA, 1, 2, ""));
+
+        assertEquals(exchange.frame(), new Redactor(CodecRegistry.of()).request(exchange));
     }
 
     @Test

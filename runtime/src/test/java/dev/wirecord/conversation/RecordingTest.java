@@ -96,6 +96,27 @@ class RecordingTest {
     }
 
     @Test
+    void aTokenThatWasRecordedAsARequestIsReadAsAToken() throws IOException {
+        String plain = "00 616c 00 733363726574"; // user al, password s3cret
+
+        Exchange exchange =
+                read(hex(FORMAT_1.replace("000c000000000001ffff", plain))).get(0);
+
+        assertTrue(exchange.isToken());
+        assertEquals(new RequestId(-1, -1, -1), exchange.id());
+        assertEquals(ByteBuffer.wrap(hex("0000000a" + plain)), exchange.frame());
+    }
+
+    @Test
+    void aRequestThatWasMaskedAfterItsIdKeepsTheId() throws IOException {
+        Exchange exchange = read(hex(FORMAT_1.replace("000c000000000001ffff", "0024 0063 00000001 2a2a")))
+                .get(0);
+
+        assertEquals(new RequestId(36, 99, 1), exchange.id());
+        assertEquals(exchange.frame(), new Redactor(CodecRegistry.of()).request(exchange));
+    }
+
+    @Test
     void whatIsNoRecordingIsRefused() {
         byte[] later = hex(FORMAT_1);
         later[RecordingFormat.beginning().length - 1] = 2;

@@ -3,6 +3,7 @@ package dev.wirecord.kafka.conversation;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.Api;
@@ -11,6 +12,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.kafka.KafkaCodecs;
@@ -20,6 +22,7 @@ import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,11 +44,14 @@ import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages are written, and read again without their secrets, by kafka-clients. */
 class RedactorTest {
@@ -220,6 +226,67 @@ class RedactorTest {
 
         assertTrue(login.isToken());
         assertEquals("*".repeat(SECRET.length()), text(redactor.request(login).position(4)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "000c 0000 00000001 7000", // the client id is longer than the frame
+                "000c 0004 00000001 ffff 7f", // the tag section is, too
+                "fffe 0000 00000001 ffff",
+                "000c fffe 00000001 ffff"
+            })
+    void aFrameWithAnInvalidHeaderIsMaskedWhole(String header) {
+        ByteBuffer frame = redactor.request(secretAfter(header)).position(4);
+
+        assertEquals("*".repeat(frame.getInt(0)), text(frame));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2710 0000 00000001 ffff",
+                "03e8 03e8 00011170 0001 61",
+                "000c 0063 61626364 0001 61",
+                "0007 0000 00000001" // ControlledShutdown v0 has no client id
+            })
+    void unknownApisAndVersionsWithAValidHeaderStay(String header) {
+        Exchange exchange = secretAfter(header);
+
+        assertEquals(exchange.frame(), redactor.request(exchange));
+    }
+
+    @Test
+    void unknownTaggedFieldsBesideCredentialsAreMasked() {
+        SaslAuthenticateRequestData request = new SaslAuthenticateRequestData();
+        request.unknownTaggedFields().add(new RawTaggedField(7, SECRET_BYTES));
+
+        ByteBuffer frame = redactor.request(request("SaslAuthenticateRequest", 2, request));
+
+        assertEquals(
+                List.of(new RawTaggedField(7, "*".repeat(SECRET.length()).getBytes(StandardCharsets.UTF_8))),
+                new SaslAuthenticateRequestData(body(frame), (short) 2).unknownTaggedFields());
+    }
+
+    @Test
+    void aDecodingErrorDoesNotQuoteASecretThatWasReadAsALength() {
+        Exchange exchange = secretAfter("0024 0000 00000001 ffff");
+
+        MalformedMessageException error =
+                assertThrows(MalformedMessageException.class, () -> exchange.request(new Frames(registry)));
+
+        assertEquals("malformed data, not quoted because it may be secret", error.reason());
+        assertEquals("authBytes", error.fieldPath().orElseThrow());
+    }
+
+    private Exchange secretAfter(String hex) {
+        byte[] header = HexFormat.of().parseHex(hex.replace(" ", ""));
+        int size = header.length + SECRET_BYTES.length;
+        return conversation.request(ByteBuffer.allocate(4 + size)
+                .putInt(size)
+                .put(header)
+                .put(SECRET_BYTES)
+                .flip());
     }
 
     /** What can be secret is bytes, so a new field of bytes in a new Kafka has to be looked at. */
