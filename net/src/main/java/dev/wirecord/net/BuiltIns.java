@@ -39,7 +39,7 @@ final class BuiltIns {
         }
         Object request = exchange.request(FRAMES).body();
         Object response = request instanceof SaslHandshakeRequest handshake
-                ? login.begin(handshake)
+                ? login.begin(handshake, exchange.id().apiVersion())
                 : login.proceed((SaslAuthenticateRequest) request);
         return Optional.of(encode(exchange, exchange.id().apiVersion(), response));
     }

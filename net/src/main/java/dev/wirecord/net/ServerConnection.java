@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import javax.security.sasl.SaslException;
 
 /**
  * One client's connection to a server that is made of rules. A rule that leaves a request alone leaves it to older ones, and the
@@ -54,15 +55,30 @@ final class ServerConnection {
     void request(ByteBuffer frame) throws IOException {
         Exchange exchange = client.request(frame);
         if (!login.permits(exchange)) {
-            LOG.log(Level.WARNING, exchange.client() + " is not logged in, so its connection is closed");
+            String reason = exchange.isToken() ? " sent a frame without a request header" : " is not authenticated";
+            LOG.log(Level.WARNING, exchange.client() + reason + ", so its connection is closed");
             client.close();
         } else if (exchange.isToken()) {
-            client.answer(exchange, login.token(exchange.frame()));
+            authenticate(exchange);
         } else if (offered.contains(exchange.id())) {
             answerByRules(exchange);
         } else {
             answerWithoutRule(exchange);
         }
+    }
+
+    private void authenticate(Exchange token) throws IOException {
+        try {
+            client.answer(token, login.token(token.frame()));
+        } catch (SaslException e) {
+            // A raw token has no error code, so brokers close the connection without a response.
+            failAuthentication(token);
+        }
+    }
+
+    private void failAuthentication(Exchange exchange) {
+        LOG.log(Level.INFO, "Authentication failed for " + exchange.client());
+        client.close();
     }
 
     private void answerByRules(Exchange exchange) throws IOException {
@@ -85,8 +101,7 @@ final class ServerConnection {
         }
         client.answer(exchange, answer.get());
         if (login.isRefused()) {
-            LOG.log(Level.INFO, "refused the login of " + exchange.client());
-            client.close();
+            failAuthentication(exchange);
         }
     }
 

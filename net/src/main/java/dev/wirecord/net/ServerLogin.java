@@ -28,6 +28,7 @@ final class ServerLogin {
 
     private @Nullable SaslServer login;
     private @Nullable String user;
+    private boolean usesRawTokens;
     private boolean isRefused;
     private long sessionStart;
 
@@ -58,28 +59,32 @@ final class ServerLogin {
 
     /** Whether the client may say this now. */
     boolean permits(Exchange exchange) {
-        if (users == null) {
-            return true;
+        boolean isAuthenticating = login != null && !login.isComplete();
+        if (isAuthenticating && usesRawTokens) {
+            return exchange.isToken();
         }
-        boolean isLoggedIn = user != null && (login == null || login.isComplete()) && !isOver();
-        return exchange.isToken()
-                ? login != null
-                : isLoggedIn || BEFORE_LOGIN.contains(exchange.id().apiKey());
+        boolean isLoggedIn = user != null && !isAuthenticating && !isOver();
+        return !exchange.isToken()
+                && (users == null
+                        || isLoggedIn
+                        || BEFORE_LOGIN.contains(exchange.id().apiKey()));
     }
 
     private boolean isOver() {
         return !session.isZero() && System.nanoTime() - sessionStart > session.toNanos();
     }
 
-    /** The client says how it wants to log in. */
-    SaslHandshakeResponse begin(SaslHandshakeRequest request) {
+    /** Starts authentication: with raw tokens after SaslHandshake v0, with SaslAuthenticate after later versions. */
+    SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
         SaslUsers known = requireUsers();
         KafkaError error = KafkaError.NONE;
         try {
             login = known.newServer(request.mechanism());
+            usesRawTokens = version == 0;
         } catch (SaslException e) {
             error = KafkaError.UNSUPPORTED_SASL_MECHANISM;
         }
+        isRefused = error != KafkaError.NONE;
         return new SaslHandshakeResponseBuilder()
                 .errorCode(error.code())
                 .mechanisms(known.mechanisms())
