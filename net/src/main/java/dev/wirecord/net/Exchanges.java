@@ -83,7 +83,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
      * Records every exchange from now on, until the broker is closed. A {@link RecordingReader} reads the file, and {@code wirecord
      * explain} shows it. Passwords, tokens and other secrets are left out.
      *
-     * @param file is written anew
+     * @param file is created or overwritten, with access for its owner only where the file system supports that
      * @throws UncheckedIOException when it cannot be written
      */
     public void record(Path file) {

@@ -7,7 +7,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -22,7 +21,7 @@ final class RecordingListener implements Consumer<Exchange>, Closeable {
 
     RecordingListener(Path file, Redactor redactor) throws IOException {
         this.file = file;
-        this.writer = new RecordingWriter(Files.newOutputStream(file), redactor);
+        this.writer = new RecordingWriter(OwnerOnlyFile.open(file), redactor);
     }
 
     @Override

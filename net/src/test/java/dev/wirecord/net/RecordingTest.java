@@ -19,14 +19,19 @@ import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordingTest {
@@ -74,6 +79,36 @@ class RecordingTest {
         assertEquals("readers", recorded.groupId());
         assertTrue(said.get(3).answer().isPresent());
         assertTrue(said.get(4).answer().isEmpty());
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+    void newOverwrittenAndLinkedRecordingsAreOwnerOnly() throws IOException {
+        Path existing = Files.writeString(folder.resolve("existing"), "earlier content".repeat(10));
+        Files.setPosixFilePermissions(existing, PosixFilePermissions.fromString("rw-rw-rw-"));
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("target"));
+
+        try (KafkaServer server = KafkaServer.start()) {
+            for (Path file : List.of(folder.resolve("new"), existing, link)) {
+                server.record(file);
+
+                assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+                assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains("earlier"));
+            }
+        }
+        assertTrue(Files.isSymbolicLink(link));
+    }
+
+    @Test
+    void recordsOnAFileSystemWithoutPermissions() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("all.zip"), Map.of("create", "true"))) {
+            Path file = zip.getPath("traffic.wirecord");
+            try (KafkaServer server = KafkaServer.start()) {
+                server.record(file);
+            }
+
+            assertTrue(RecordingReader.isRecording(Files.readAllBytes(file)));
+        }
     }
 
     @Test
