@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ErrorCodes;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.Redactor;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.io.ByteReader;
@@ -40,6 +41,9 @@ public record ExchangeFacts(
         Optional<Duration> latency,
         List<KafkaError> errors) {
 
+    /** Two asterisks, read as the length of a string. */
+    private static final int MASKED_LENGTH = 0x2a2a;
+
     /** The facts of an exchange, whose API the registry may know. */
     public static ExchangeFacts of(CodecRegistry registry, Exchange exchange) {
         int apiKey = exchange.id().apiKey();
@@ -49,7 +53,7 @@ public record ExchangeFacts(
         return new ExchangeFacts(
                 exchange.time(),
                 exchange.client(),
-                clientId(exchange),
+                clientId(new Redactor(registry).withRecordValues().request(exchange)),
                 api,
                 apiKey,
                 exchange.id().apiVersion(),
@@ -59,15 +63,15 @@ public record ExchangeFacts(
                 List.copyOf(ErrorCodes.in(registry, exchange)));
     }
 
-    /** All versions of the header but the oldest, which nobody sends any more, have the name at the same place. */
-    private static String clientId(Exchange exchange) {
-        if (exchange.isToken()) {
-            return "";
-        }
+    /**
+     * Reads the client id, which header versions 1 and 2 have at the same offset. It takes the redacted frame, because the client
+     * id of a malformed request can contain its secrets.
+     */
+    private static String clientId(ByteBuffer redacted) {
         try {
-            ByteReader in = ByteReader.of(exchange.frame()).skip(Integer.BYTES);
+            ByteReader in = ByteReader.of(redacted).skip(Integer.BYTES);
             String name = RequestHeader.CODEC.read(in, 1).clientId();
-            return name == null ? "" : name;
+            return name == null || name.length() == MASKED_LENGTH ? "" : name;
         } catch (MalformedMessageException e) {
             return "";
         }

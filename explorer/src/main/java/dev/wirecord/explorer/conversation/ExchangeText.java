@@ -7,6 +7,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
@@ -126,7 +127,7 @@ public final class ExchangeText {
                     : redactor.answer(exchange)
                             .map(frame -> explainer.response(
                                     frame, exchange.id().apiKey(), exchange.id().apiVersion()));
-        } catch (UnsupportedVersionException e) {
+        } catch (UnknownApiException | UnsupportedVersionException e) {
             return Optional.empty();
         }
     }
