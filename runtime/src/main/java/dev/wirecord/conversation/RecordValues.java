@@ -27,25 +27,29 @@ final class RecordValues {
             ByteWriter out = new ByteWriter();
             Records batches = Records.of(records);
             for (RecordBatch batch : batches) {
-                if (batch.isControl()) {
+                if (!batch.isChecksumValid()) {
+                    // Rebuilding would give it a valid checksum, and a corrupt key length could expose the value.
+                    hideAfterHead(batch.buffer().slice(), out);
+                } else if (batch.isControl()) {
                     out.writeRaw(batch.buffer());
                 } else {
                     hide(batch).writeTo(out);
                 }
             }
-            hidePartial(batches, out);
+            // Brokers truncate the last batch.
+            int partial = batches.partialBytes();
+            hideAfterHead(batches.buffer().slice(batches.sizeInBytes() - partial, partial), out);
             return ByteBuffer.wrap(out.toByteArray());
         } catch (KafkaCodecException e) {
             return asterisks(records.remaining());
         }
     }
 
-    /** Brokers cut the last batch off. Its head stays, which says how large it is. */
-    private static void hidePartial(Records batches, ByteWriter out) {
-        int size = batches.partialBytes();
-        int head = Math.min(size, HEAD);
-        out.writeRaw(batches.buffer().slice(batches.sizeInBytes() - size, head));
-        out.writeRaw(asterisks(size - head));
+    /** Masks a batch except for its head, which readers need to find the next batch. */
+    private static void hideAfterHead(ByteBuffer batch, ByteWriter out) {
+        int head = Math.min(batch.remaining(), HEAD);
+        out.writeRaw(batch.slice(0, head));
+        out.writeRaw(asterisks(batch.remaining() - head));
     }
 
     private static RecordBatchBuilder hide(RecordBatch batch) {

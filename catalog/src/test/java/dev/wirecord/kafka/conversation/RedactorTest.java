@@ -160,6 +160,24 @@ class RedactorTest {
                 "records are shown to who asks for them");
     }
 
+    @Test
+    void aCorruptBatchStaysCorrupt() {
+        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(SECRET_BYTES))
+                .buffer();
+        ByteBuffer two = ByteBuffer.allocate(2 * batch.remaining())
+                .put(batch.duplicate())
+                .put(batch.duplicate())
+                .flip();
+        two.put(batch.remaining() - 2, (byte) '!');
+
+        ByteBuffer frame = redactor.request(request("ProduceRequest", 12, produce(MemoryRecords.readableRecords(two))));
+
+        List<Boolean> valid = new ArrayList<>();
+        records(frame).batches().forEach(each -> valid.add(each.isValid()));
+        assertEquals(List.of(false, true), valid);
+        assertFalse(text(frame).contains("horse"));
+    }
+
     private static ProduceRequestData produce(MemoryRecords records) {
         TopicProduceDataCollection topics = new TopicProduceDataCollection();
         topics.add(new TopicProduceData()
