@@ -12,10 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kafka's clients of 4.4 and of 3.9 see with the mock what they see with a broker. */
+@Execution(ExecutionMode.CONCURRENT)
 class ClientsWithMockTest {
 
     private static KafkaBroker broker;

@@ -15,6 +15,7 @@ import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.oracle.broker.KafkaBroker;
+import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
@@ -51,7 +52,6 @@ class FilteredRecordsTest {
     private static final int NOT_IDEMPOTENT = -1;
     private static final int FETCH_BYTES = 2000;
 
-    @AutoClose
     private static KafkaBroker broker;
 
     @AutoClose
@@ -65,7 +65,7 @@ class FilteredRecordsTest {
 
     @BeforeAll
     static void start() {
-        broker = KafkaBroker.start();
+        broker = SharedBroker.get();
         connection = KafkaConnection.open(broker.bootstrapServers());
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }

@@ -26,10 +26,13 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's own clients see the same with the mock as with a broker of Kafka 4.4.0. */
+@Execution(ExecutionMode.CONCURRENT)
 class MockAgreesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

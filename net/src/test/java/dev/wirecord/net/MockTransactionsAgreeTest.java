@@ -20,8 +20,11 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Transactions look the same with the mock as with a broker of Kafka 4.4.0. */
+@Execution(ExecutionMode.CONCURRENT)
 class MockTransactionsAgreeTest {
 
     @RegisterExtension
