@@ -1,9 +1,11 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
@@ -12,12 +14,17 @@ import java.util.concurrent.Executor;
  */
 final class BrokerPort {
 
-    private final Set<ClientSocket> clients = ConcurrentHashMap.newKeySet();
+    private final ClusterLock lock;
     private final Acceptor acceptor;
-    private volatile boolean isOpen;
+
+    // Guarded by the cluster lock, so that the port and the cluster always agree on whether the broker is running.
+    private final Set<ClientSocket> clients = new HashSet<>();
+    private boolean isOpen;
 
     /** Takes a port, which ends all connections at first. */
-    BrokerPort(Listener listener, Speaker speaker, Exchanges exchanges, Executor threads) throws IOException {
+    BrokerPort(Listener listener, Speaker speaker, Exchanges exchanges, Executor threads, ClusterLock lock)
+            throws IOException {
+        this.lock = lock;
         acceptor = Acceptor.start(
                 listener, (wire, address) -> serve(new ClientSocket(wire, address, exchanges), speaker), threads);
     }
@@ -28,14 +35,14 @@ final class BrokerPort {
     }
 
     private void serve(ClientSocket client, Speaker speaker) throws IOException {
-        clients.add(client);
+        boolean isAccepted = lock.call(() -> isOpen && clients.add(client));
+        if (!isAccepted) {
+            return;
+        }
         try {
-            // The broker may have stopped since it was asked for the last time.
-            if (isOpen) {
-                speaker.speak(client);
-            }
+            speaker.speak(client);
         } finally {
-            clients.remove(client);
+            lock.run(() -> clients.remove(client));
         }
     }
 
@@ -52,10 +59,12 @@ final class BrokerPort {
         isOpen = true;
     }
 
-    /** Breaks all connections, and does not take new ones. */
-    void shut() {
+    /** Rejects new connections and returns the existing ones, for the caller to close after releasing the cluster lock. */
+    List<ClientSocket> shut() {
         isOpen = false;
-        clients.forEach(ClientSocket::close);
+        List<ClientSocket> connected = List.copyOf(clients);
+        clients.clear();
+        return connected;
     }
 
     /** Gives the port back. */

@@ -3,45 +3,52 @@ package dev.wirecord.net;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.mock.Apis;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The ports of a mock's brokers, which share rules and exchanges. */
 final class BrokerPorts {
 
     private final CodecRegistry registry = CodecRegistry.load();
-    private final ExecutorService threads = Threads.named("mock-broker");
+    private final ExecutorService threads;
     private final Exchanges exchanges = new Exchanges(registry);
     private final Answers answers;
     private final List<BrokerPort> ports = new ArrayList<>();
 
     /**
-     * Takes ports for that many brokers, whose ids count from 1.
+     * Binds a port for each broker. Broker ids start at 1.
      *
-     * @param listener how the first one is reached; the others have the ports after it, if it has no free one
-     * @param logins what each new client needs
-     * @param clusterId the name that the cluster has for clients
+     * @param threads serves the connections; {@link #close} shuts it down
      */
-    BrokerPorts(int brokers, Listener listener, Supplier<ServerLogin> logins, Rules rules, Apis apis, String clusterId)
+    BrokerPorts(
+            MockBrokerBuilder options,
+            Rules rules,
+            Apis apis,
+            String clusterId,
+            ClusterLock lock,
+            ExecutorService threads)
             throws IOException {
+        this.threads = threads;
+        Listener listener = options.listener();
         answers = new Answers(registry, rules);
         try {
-            while (ports.size() < brokers) {
+            while (ports.size() < options.brokers()) {
                 Fallback fallback = new BrokerFallback(ports.size() + 1, clusterId, apis);
-                OfferedVersions offered =
-                        new OfferedVersions(registry, answers, logins.get().apis(), fallback);
+                OfferedVersions offered = new OfferedVersions(
+                        registry, answers, options.newLogin().apis(), fallback);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> speak(client, offered, logins.get(), fallback),
+                        client -> speak(client, offered, options.newLogin(), fallback),
                         exchanges,
-                        threads));
+                        threads,
+                        lock));
             }
         } catch (IOException e) {
             close();
@@ -70,14 +77,14 @@ final class BrokerPorts {
         return port(broker).node(broker);
     }
 
-    /** Lets clients in. */
+    /** Accepts connections to a broker. The caller holds the cluster lock. */
     void open(int broker) {
         port(broker).open();
     }
 
-    /** Breaks all connections of a broker, and does not take new ones. */
-    void shut(int broker) {
-        port(broker).shut();
+    /** Rejects new connections to a broker and returns the existing ones. The caller holds the cluster lock. */
+    List<ClientSocket> shut(int broker) {
+        return port(broker).shut();
     }
 
     /** The addresses of all brokers, whether they run or not. */

@@ -4,6 +4,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Coordinators;
 import dev.wirecord.net.mock.admin.Quorum;
@@ -40,6 +41,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.IntStream;
 
 /**
  * A Kafka cluster in memory, for tests. Unmodified clients work with it, and it starts in milliseconds. Rules go over what it
@@ -53,12 +56,15 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe. Requests and changes made by the test are applied to the cluster one at a time. Rules and listeners run outside
+ * the cluster lock.
  */
 public final class MockBroker implements ScriptedBroker {
 
     private final Rules rules = new Rules();
-    private final Clock clock = new Clock();
+    private final ExecutorService threads = Threads.named("mock-broker");
+    private final ClusterLock lock = new ClusterLock(threads);
+    private final Clock clock = new Clock(lock);
     private final Cluster cluster = new Cluster();
     private final Topics topics;
     private final Placement placement;
@@ -69,7 +75,7 @@ public final class MockBroker implements ScriptedBroker {
     MockBroker(MockBrokerBuilder options) throws IOException {
         topics = new Topics(cluster, new Storage(options.maxStoredBytes()));
         placement = new Placement(cluster, options.partitions());
-        Transactions transactions = new Transactions(topics, clock);
+        Transactions transactions = new Transactions(topics, clock, lock);
         groups = new GroupCoordinator(cluster, topics, clock, transactions);
         behaviours = List.of(
                 new Coordinators(cluster),
@@ -103,12 +109,10 @@ public final class MockBroker implements ScriptedBroker {
                 new Fetching(cluster, topics, clock),
                 new OffsetLookup(topics));
         clock.onAdvance(() -> topics.retain(clock.millis()));
-        Apis apis = new Apis();
+        Apis apis = new Apis(lock);
         behaviours.forEach(behaviour -> behaviour.serve(apis));
-        ports = new BrokerPorts(options.brokers(), options.listener(), options::newLogin, rules, apis, cluster.id());
-        for (int broker = 1; broker <= options.brokers(); broker++) {
-            run(broker);
-        }
+        ports = new BrokerPorts(options, rules, apis, cluster.id(), lock, threads);
+        lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
     }
 
     /**
@@ -172,40 +176,50 @@ public final class MockBroker implements ScriptedBroker {
 
     /** A topic of that name, which does not have to exist yet. */
     public MockTopic topic(String name) {
-        return new MockTopic(name, topics, placement, clock, exchanges());
+        return new MockTopic(name, topics, placement, clock, lock, exchanges());
     }
 
     /** A consumer group or share group with that id, which does not have to exist yet. */
     public MockGroup group(String id) {
-        return new MockGroup(id, groups, exchanges());
+        return new MockGroup(id, groups, lock, exchanges());
     }
 
     /** Stops a broker: its connections break, and others take over what it led and coordinated. */
     public void stopBroker(int broker) {
-        requireBroker(broker);
-        cluster.stop(broker);
-        behaviours.forEach(behaviour -> behaviour.stopped(broker));
-        ports.shut(broker);
+        List<ClientSocket> connections = lock.call(() -> {
+            requireBroker(broker);
+            cluster.stop(broker);
+            behaviours.forEach(behaviour -> behaviour.stopped(broker));
+            return ports.shut(broker);
+        });
+        connections.forEach(ClientSocket::close);
     }
 
     /** Starts a broker again, at the address that it had. */
     public void startBroker(int broker) {
-        requireBroker(broker);
-        if (cluster.running(broker).isEmpty()) {
-            run(broker);
-        }
+        lock.run(() -> {
+            requireBroker(broker);
+            if (cluster.running(broker).isEmpty()) {
+                run(broker);
+            }
+        });
     }
 
     /** Lets a broker coordinate a consumer group, as long as it runs. */
     public void moveGroup(String groupId, int broker) {
-        requireBroker(broker);
-        cluster.moveCoordinator(Coordination.GROUP, groupId, broker);
+        moveCoordinator(Coordination.GROUP, groupId, broker);
     }
 
     /** Lets a broker coordinate the transactions of a transactional id, as long as it runs. */
     public void moveTransactions(String transactionalId, int broker) {
-        requireBroker(broker);
-        cluster.moveCoordinator(Coordination.TRANSACTION, transactionalId, broker);
+        moveCoordinator(Coordination.TRANSACTION, transactionalId, broker);
+    }
+
+    private void moveCoordinator(Coordination type, String key, int broker) {
+        lock.run(() -> {
+            requireBroker(broker);
+            cluster.moveCoordinator(type, key, broker);
+        });
     }
 
     private void requireBroker(int broker) {
@@ -219,7 +233,7 @@ public final class MockBroker implements ScriptedBroker {
      * open for too long are aborted.
      */
     public void advance(Duration duration) {
-        clock.advance(duration);
+        lock.run(() -> clock.advance(duration));
     }
 
     /**
@@ -229,9 +243,11 @@ public final class MockBroker implements ScriptedBroker {
     @Override
     public void reset() {
         rules.reset();
-        behaviours.forEach(Behaviour::reset);
-        clock.reset();
-        cluster.brokers().forEach(this::startBroker);
+        lock.run(() -> {
+            behaviours.forEach(Behaviour::reset);
+            clock.reset();
+            cluster.brokers().forEach(this::startBroker);
+        });
         exchanges().clear();
     }
 

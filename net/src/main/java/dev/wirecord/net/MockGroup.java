@@ -1,11 +1,13 @@
 package dev.wirecord.net;
 
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.coordinator.GroupCoordinator;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +26,13 @@ public final class MockGroup {
 
     private final String id;
     private final GroupCoordinator coordinator;
+    private final ClusterLock lock;
     private final Exchanges exchanges;
 
-    MockGroup(String id, GroupCoordinator coordinator, Exchanges exchanges) {
+    MockGroup(String id, GroupCoordinator coordinator, ClusterLock lock, Exchanges exchanges) {
         this.id = id;
         this.coordinator = coordinator;
+        this.lock = lock;
         this.exchanges = exchanges;
     }
 
@@ -44,8 +48,10 @@ public final class MockGroup {
      * @throws IllegalArgumentException when there is no such option, or it cannot have the value
      */
     public MockGroup configure(Map<String, String> options) {
+        // The map may be user code, so it is read before taking the lock.
+        Map<String, String> configs = new LinkedHashMap<>(options);
         try {
-            coordinator.configs().configure(id, options, false, TEST);
+            lock.run(() -> coordinator.configs().configure(id, configs, false, TEST));
         } catch (Refusal e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -53,7 +59,7 @@ public final class MockGroup {
     }
 
     private Optional<GroupSnapshot> now() {
-        return coordinator.find(id);
+        return lock.call(() -> coordinator.find(id));
     }
 
     /** What its members call themselves, as in {@code client.id}; empty when there is no such group. */
@@ -71,7 +77,7 @@ public final class MockGroup {
      * @throws IllegalArgumentException when the group has no such member
      */
     public void expel(String member) {
-        if (coordinator.expel(id, member) == 0) {
+        if (lock.call(() -> coordinator.expel(id, member)) == 0) {
             throw new IllegalArgumentException(
                     "The group \"" + id + "\" has no member \"" + member + "\", but " + members() + ".");
         }
@@ -103,7 +109,7 @@ public final class MockGroup {
 
     /** The records of a topic that members of a share group have had, by partition and offset. */
     public List<MockDelivery> deliveries(String topic) {
-        return coordinator.shared(id, topic).entrySet().stream()
+        return lock.call(() -> coordinator.shared(id, topic)).entrySet().stream()
                 .flatMap(partition -> partition.getValue().stream()
                         .map(record -> new MockDelivery(
                                 partition.getKey(),

@@ -1,17 +1,21 @@
 package dev.wirecord.net;
 
 import dev.wirecord.net.mock.Clock;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.log.CommittedRecords;
+import dev.wirecord.net.mock.log.Slice;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Placement;
 import dev.wirecord.net.mock.topic.Topic;
 import dev.wirecord.net.mock.topic.Topics;
+import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,13 +33,15 @@ public final class MockTopic {
     private final Topics topics;
     private final Placement placement;
     private final Clock clock;
+    private final ClusterLock lock;
     private final Exchanges exchanges;
 
-    MockTopic(String name, Topics topics, Placement placement, Clock clock, Exchanges exchanges) {
+    MockTopic(String name, Topics topics, Placement placement, Clock clock, ClusterLock lock, Exchanges exchanges) {
         this.name = name;
         this.topics = topics;
         this.placement = placement;
         this.clock = clock;
+        this.lock = lock;
         this.exchanges = exchanges;
     }
 
@@ -60,13 +66,15 @@ public final class MockTopic {
      * @throws IllegalArgumentException when there is one of that name, or the configuration is wrong
      */
     public MockTopic create(int partitions, Map<String, String> options) {
-        accept(() -> topics.create(name, placement.spread(partitions), options));
+        // The map may be user code, so it is read before taking the lock.
+        Map<String, String> configs = new LinkedHashMap<>(options);
+        lock.run(() -> accept(() -> topics.create(name, placement.spread(partitions), configs)));
         return this;
     }
 
     /** Whether it exists. Adding records creates it, too. */
     public boolean exists() {
-        return topics.find(name).isPresent();
+        return lock.call(() -> topics.find(name).isPresent());
     }
 
     /** Adds a record without a key to partition 0. Its value is text in UTF-8. */
@@ -74,7 +82,7 @@ public final class MockTopic {
         return add(
                 0,
                 new RecordBatchBuilder()
-                        .append(clock.millis(), null, bytes(value))
+                        .append(lock.call(clock::millis), null, bytes(value))
                         .build());
     }
 
@@ -88,7 +96,7 @@ public final class MockTopic {
         return add(
                 partition,
                 new RecordBatchBuilder()
-                        .append(clock.millis(), bytes(key), bytes(value))
+                        .append(lock.call(clock::millis), bytes(key), bytes(value))
                         .build());
     }
 
@@ -102,10 +110,12 @@ public final class MockTopic {
      * @throws IllegalArgumentException when the topic does not have that partition, or a broker would not accept the batch
      */
     public MockTopic add(int partition, Records batch) {
-        Topic topic = topics.findOrCreate(name, placement);
-        Partition target = partition(topic, partition);
-        accept(() -> target.log().append(batch, topic.settings(), clock.millis()));
-        target.changed();
+        lock.run(() -> {
+            Topic topic = topics.findOrCreate(name, placement);
+            Partition target = partition(topic, partition);
+            accept(() -> target.log().append(batch, topic.settings(), clock.millis()));
+            target.changed();
+        });
         return this;
     }
 
@@ -133,10 +143,14 @@ public final class MockTopic {
      * @throws dev.wirecord.error.MissingLibraryException when records are compressed and the library is missing
      */
     public List<MockRecord> records() {
+        List<Slice> snapshots = lock.call(() -> topics.find(name).map(Topic::partitions).orElse(List.of()).stream()
+                .map(partition -> CommittedRecords.snapshot(partition.log()))
+                .toList());
         List<MockRecord> records = new ArrayList<>();
-        for (Partition partition : topics.find(name).map(Topic::partitions).orElse(List.of())) {
-            CommittedRecords.of(partition.log())
-                    .forEach(record -> records.add(new MockRecord(partition.index(), record)));
+        for (int partition = 0; partition < snapshots.size(); partition++) {
+            for (Record record : CommittedRecords.of(snapshots.get(partition))) {
+                records.add(new MockRecord(partition, record));
+            }
         }
         return records;
     }
@@ -156,7 +170,7 @@ public final class MockTopic {
 
     /** The id of the broker that leads a partition; -1 when none of those that have it runs. */
     public int leader(int partition) {
-        return partition(require(), partition).leader().broker();
+        return lock.call(() -> partition(require(), partition).leader().broker());
     }
 
     /**
@@ -165,6 +179,6 @@ public final class MockTopic {
      * @throws IllegalArgumentException when there is no such partition, or the broker does not have it
      */
     public void moveLeader(int partition, int broker) {
-        partition(require(), partition).moveTo(broker);
+        lock.run(() -> partition(require(), partition).moveTo(broker));
     }
 }

@@ -14,8 +14,12 @@ public final class Apis {
 
     private final Map<Class<?>, BiFunction<Object, Caller, CompletionStage<Object>>> handlers = new HashMap<>();
 
-    /** No requests. */
-    public Apis() {}
+    private final ClusterLock lock;
+
+    /** Creates an empty table whose handlers will run under the given lock. */
+    public Apis(ClusterLock lock) {
+        this.lock = lock;
+    }
 
     /** Answers one type of request at once. */
     public <Q extends KafkaRequest<R>, R> Apis answer(
@@ -40,8 +44,30 @@ public final class Apis {
         return Set.copyOf(handlers.keySet());
     }
 
-    /** The answer to a request; empty when no behaviour is for it. */
+    /**
+     * Runs the handler of a request under the cluster lock. Callbacks added to the result never run under the lock.
+     *
+     * @return the response, or empty if the request has no handler
+     */
     public Optional<CompletionStage<Object>> handle(Object request, Caller caller) {
-        return Optional.ofNullable(handlers.get(request.getClass())).map(handler -> handler.apply(request, caller));
+        return Optional.ofNullable(handlers.get(request.getClass()))
+                .map(handler -> lock.call(() -> detach(handler.apply(request, caller))));
+    }
+
+    /** Moves the completion of a delayed response out of the lock, because its callbacks run rules and write to sockets. */
+    private CompletionStage<Object> detach(CompletionStage<Object> response) {
+        if (response.toCompletableFuture().isDone()) {
+            return response;
+        }
+        // Not whenCompleteAsync: it can run later callbacks on the thread that holds the lock.
+        CompletableFuture<Object> detached = new CompletableFuture<>();
+        response.whenComplete((body, error) -> lock.runOutside(() -> {
+            if (error == null) {
+                detached.complete(body);
+            } else {
+                detached.completeExceptionally(error);
+            }
+        }));
+        return detached;
     }
 }

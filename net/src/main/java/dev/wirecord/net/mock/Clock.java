@@ -1,13 +1,12 @@
 package dev.wirecord.net.mock;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The time of a cluster. It runs by itself, and a test can add to it: records and transactions then become older, but clients
@@ -15,12 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Clock implements AutoCloseable {
 
-    private final AtomicLong added = new AtomicLong();
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final ClusterLock lock;
+    private final List<Runnable> listeners = new ArrayList<>();
     private final ScheduledThreadPoolExecutor timer;
+    private long added;
 
     /** Starts with the time of the system. */
-    public Clock() {
+    public Clock(ClusterLock lock) {
+        this.lock = lock;
         timer = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "mock-broker-timer");
             thread.setDaemon(true);
@@ -33,7 +34,7 @@ public final class Clock implements AutoCloseable {
 
     /** Milliseconds since 1970, with what was added. */
     public long millis() {
-        return System.currentTimeMillis() + added.get();
+        return System.currentTimeMillis() + added;
     }
 
     /** Adds to the time. */
@@ -41,13 +42,13 @@ public final class Clock implements AutoCloseable {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("Time does not run backwards, by " + duration + ".");
         }
-        added.addAndGet(duration.toMillis());
+        added += duration.toMillis();
         listeners.forEach(Runnable::run);
     }
 
     /** Goes back to the time of the system. */
     public void reset() {
-        added.set(0);
+        added = 0;
     }
 
     /** Tells a listener whenever time was added. */
@@ -56,13 +57,12 @@ public final class Clock implements AutoCloseable {
     }
 
     /**
-     * Runs a task after a delay in real time, whatever is added meanwhile. It must be short, as it shares a thread with all
-     * others.
+     * Runs a task under the cluster lock after a delay in real time, which {@link #advance} does not shorten.
      *
-     * @return cancels the task
+     * @return cancels the task, unless it is already waiting for the lock
      */
     public Future<?> after(Duration delay, Runnable task) {
-        return timer.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+        return timer.schedule(() -> lock.run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Forgets all tasks. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The brokers of a cluster, which of them run, and who coordinates what. Safe for use by many threads. */
+/** The brokers of a cluster, which of them run, and who coordinates what. */
 public final class Cluster {
 
     private record Key(Coordination type, String name) {}
@@ -30,38 +30,38 @@ public final class Cluster {
     }
 
     /** Adds a broker, or starts it again. */
-    public synchronized void start(Node node) {
+    public void start(Node node) {
         nodes.put(node.id(), node);
         running.put(node.id(), node);
     }
 
     /** Stops a broker. */
-    public synchronized void stop(int broker) {
+    public void stop(int broker) {
         running.remove(broker);
     }
 
     /** The ids of all brokers, running or not, in ascending order. */
-    public synchronized List<Integer> brokers() {
+    public List<Integer> brokers() {
         return List.copyOf(nodes.keySet());
     }
 
     /** The brokers that run, by their ids. */
-    public synchronized List<Node> running() {
+    public List<Node> running() {
         return List.copyOf(running.values());
     }
 
     /** A broker that runs. */
-    public synchronized Optional<Node> running(int broker) {
+    public Optional<Node> running(int broker) {
         return Optional.ofNullable(running.get(broker));
     }
 
     /** Those of some brokers that run. */
-    public synchronized List<Integer> running(List<Integer> brokers) {
+    public List<Integer> running(List<Integer> brokers) {
         return brokers.stream().filter(running::containsKey).toList();
     }
 
     /** The broker that coordinates a group or the like; empty when none runs. */
-    public synchronized Optional<Node> coordinator(Coordination type, String name) {
+    public Optional<Node> coordinator(Coordination type, String name) {
         Node chosen = running.get(moved.getOrDefault(new Key(type, name), -1));
         if (chosen != null || nodes.isEmpty()) {
             return Optional.ofNullable(chosen);
@@ -78,12 +78,12 @@ public final class Cluster {
     }
 
     /** Lets a broker coordinate a group or the like, for as long as it runs. */
-    public synchronized void moveCoordinator(Coordination type, String name, int broker) {
+    public void moveCoordinator(Coordination type, String name, int broker) {
         moved.put(new Key(type, name), broker);
     }
 
     /** Gives all groups and the like back to the brokers that had them first. */
-    public synchronized void resetCoordinators() {
+    public void resetCoordinators() {
         moved.clear();
     }
 }

@@ -69,11 +69,11 @@ public final class Quotas implements Behaviour {
     }
 
     @Override
-    public synchronized void reset() {
+    public void reset() {
         quotas.clear();
     }
 
-    private synchronized DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, Caller caller) {
+    private DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, Caller caller) {
         Set<String> types = new HashSet<>();
         for (ComponentData component : request.components()) {
             if (!USERS.contains(component.entityType())
@@ -127,7 +127,7 @@ public final class Quotas implements Behaviour {
         };
     }
 
-    private synchronized AlterClientQuotasResponse alter(AlterClientQuotasRequest request, Caller caller) {
+    private AlterClientQuotasResponse alter(AlterClientQuotasRequest request, Caller caller) {
         return new AlterClientQuotasResponseBuilder()
                 .entries(request.entries().stream()
                         .map(entry -> {

@@ -48,12 +48,11 @@ public final class ScramCredentials implements Behaviour {
     }
 
     @Override
-    public synchronized void reset() {
+    public void reset() {
         users.clear();
     }
 
-    private synchronized DescribeUserScramCredentialsResponse describe(
-            DescribeUserScramCredentialsRequest request, Caller caller) {
+    private DescribeUserScramCredentialsResponse describe(DescribeUserScramCredentialsRequest request, Caller caller) {
         Collection<String> asked = request.users() == null || request.users().isEmpty()
                 ? users.keySet()
                 : request.users().stream().map(UserName::name).toList();
@@ -90,8 +89,7 @@ public final class ScramCredentials implements Behaviour {
                 .build();
     }
 
-    private synchronized AlterUserScramCredentialsResponse alter(
-            AlterUserScramCredentialsRequest request, Caller caller) {
+    private AlterUserScramCredentialsResponse alter(AlterUserScramCredentialsRequest request, Caller caller) {
         List<String> changed = Stream.concat(
                         request.deletions().stream().map(ScramCredentialDeletion::name),
                         request.upsertions().stream().map(ScramCredentialUpsertion::name))

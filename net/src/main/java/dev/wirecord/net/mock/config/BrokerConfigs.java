@@ -10,13 +10,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * The options of brokers. Those that only tune a broker are kept and do nothing, and topics get what is set for all brokers. No
- * others can be changed. Safe for use by many threads.
+ * others can be changed.
  */
 public final class BrokerConfigs implements Configured {
 
@@ -32,7 +31,7 @@ public final class BrokerConfigs implements Configured {
     private final Map<String, Option> groupDefaults;
     private final Consumer<Map<String, String>> topics;
     private final Options options;
-    private final Map<String, Map<String, String>> changed = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> changed = new HashMap<>();
 
     /**
      * The options of a cluster's brokers, which have defaults for those of topics and groups.

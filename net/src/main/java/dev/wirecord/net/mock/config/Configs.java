@@ -172,8 +172,7 @@ public final class Configs implements Behaviour {
         return values;
     }
 
-    /** Makes one change at a time, as most are made of the values before them. */
-    private synchronized Outcome configure(
+    private Outcome configure(
             byte type, String name, boolean isTrial, Caller caller, Function<Configured, Map<String, String>> values) {
         try {
             Configured kind = find(type);

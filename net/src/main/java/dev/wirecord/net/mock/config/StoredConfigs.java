@@ -6,16 +6,16 @@ import dev.wirecord.net.mock.Refusal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Options of things that need not exist, such as groups that nobody has joined yet. Safe for use by many threads. */
+/** Options of things that need not exist, such as groups that nobody has joined yet. */
 public final class StoredConfigs implements Configured {
 
     private final ResourceType type;
     private final Options options;
     private final Consumer<Map<String, String>> check;
-    private final Map<String, Map<String, String>> byName = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<String, String>> byName = new TreeMap<>();
 
     /**
      * Nothing is set yet.

@@ -35,7 +35,7 @@ final class FetchSession {
     }
 
     /** Takes the changes of the next request, or says what is wrong with it. */
-    synchronized KafkaError proceed(FetchRequest request, boolean withTopicIds, List<FetchTarget> changed) {
+    KafkaError proceed(FetchRequest request, boolean withTopicIds, List<FetchTarget> changed) {
         if (request.sessionEpoch() != epoch) {
             return KafkaError.INVALID_FETCH_SESSION_EPOCH;
         }
@@ -54,12 +54,12 @@ final class FetchSession {
     }
 
     /** All partitions that the consumer wants now, those that had records last at the end. */
-    synchronized List<FetchTarget> targets() {
+    List<FetchTarget> targets() {
         return new ArrayList<>(targets.values());
     }
 
     /** Whether the consumer has to hear of this, because it does not know it yet. */
-    synchronized boolean isNews(FetchTarget.Key key, PartitionData answer) {
+    boolean isNews(FetchTarget.Key key, PartitionData answer) {
         boolean failed = answer.errorCode() != KafkaError.NONE.code();
         // After an error, the consumer hears of the partition again as soon as it works.
         Told now = new Told(failed ? -1 : answer.highWatermark(), answer.logStartOffset());

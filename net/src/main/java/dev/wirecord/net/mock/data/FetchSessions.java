@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fetch sessions of one broker. The oldest one gives way when there are too many. Safe for use by many threads. */
+/** The fetch sessions of one broker. The oldest one gives way when there are too many. */
 final class FetchSessions {
 
     /** As many as brokers have by default. */
@@ -14,7 +14,7 @@ final class FetchSessions {
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
     private int last;
 
-    synchronized FetchSession begin(boolean usesTopicIds, List<FetchTarget> targets) {
+    FetchSession begin(boolean usesTopicIds, List<FetchTarget> targets) {
         last = last == Integer.MAX_VALUE ? 1 : last + 1;
         FetchSession session = new FetchSession(last, usesTopicIds, targets);
         sessions.put(last, session);
@@ -24,11 +24,11 @@ final class FetchSessions {
         return session;
     }
 
-    synchronized Optional<FetchSession> find(int id) {
+    Optional<FetchSession> find(int id) {
         return Optional.ofNullable(sessions.get(id));
     }
 
-    synchronized void end(int id) {
+    void end(int id) {
         sessions.remove(id);
     }
 }

@@ -16,6 +16,7 @@ import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Gives records to consumers. */
 public final class Fetching implements Behaviour {
@@ -39,7 +39,7 @@ public final class Fetching implements Behaviour {
     private final Cluster cluster;
     private final Topics topics;
     private final Clock clock;
-    private final Map<Integer, FetchSessions> sessions = new ConcurrentHashMap<>();
+    private final Map<Integer, FetchSessions> sessions = new HashMap<>();
 
     /** Reads the topics of a cluster. */
     public Fetching(Cluster cluster, Topics topics, Clock clock) {

@@ -32,13 +32,10 @@ final class PendingFetch {
                 targets.stream().map(reader::find).flatMap(Optional::stream).toList();
         partitions.forEach(partition -> partition.watch(check));
         Future<?> timeout = clock.after(Duration.ofMillis(maxWaitMs), () -> over.complete(null));
-        CompletableFuture<Void> answer = over.whenComplete((nothing, error) -> {
+        return over.whenComplete((nothing, error) -> {
             timeout.cancel(false);
             partitions.forEach(partition -> partition.unwatch(check));
         });
-        // Records may have come before there was somebody to tell.
-        check();
-        return answer;
     }
 
     private void check() {

@@ -26,7 +26,7 @@ public final class Alarm {
         clear();
         int setting = settings;
         waiting = timer.after(delay, () -> {
-            // A task that has begun to wait for the group can no longer be cancelled.
+            // A task that has begun to wait for the cluster lock can no longer be cancelled.
             if (setting == settings) {
                 clear();
                 task.run();

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group of either protocol. Used by one thread at a time. */
+/** A group of either protocol. */
 public interface Group {
 
     /** The word that ListGroups has for its protocol, such as "classic". */

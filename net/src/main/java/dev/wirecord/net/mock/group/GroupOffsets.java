@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The offsets that a group has committed, and those that wait for the end of a transaction. Used by one thread at a time. */
+/** The offsets that a group has committed, and those that wait for the end of a transaction. */
 public final class GroupOffsets {
 
     /** Of two offsets for one partition the one that came later counts, whenever its transaction ends. */

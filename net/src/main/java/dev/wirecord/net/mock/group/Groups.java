@@ -11,14 +11,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 
-/**
- * All groups of a cluster with their offsets. Whoever uses a group, its offsets or this holds the monitor of this object
- * meanwhile; nobody waits for anything in it.
- */
+/** All groups of a cluster with their offsets. */
 public final class Groups implements Timer {
 
     private final Clock clock;
@@ -107,15 +102,6 @@ public final class Groups implements Timer {
 
     @Override
     public Future<?> after(Duration delay, Runnable task) {
-        try {
-            return clock.after(delay, () -> {
-                synchronized (this) {
-                    task.run();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            // The cluster is being closed.
-            return CompletableFuture.completedFuture(null);
-        }
+        return clock.after(delay, task);
     }
 }

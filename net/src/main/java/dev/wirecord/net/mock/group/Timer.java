@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 public interface Timer {
 
     /**
-     * Runs a task after a delay, never while somebody else uses a group.
+     * Runs a task after a delay, under the cluster lock.
      *
      * @return cancels the task
      */

@@ -10,14 +10,17 @@ public final class CommittedRecords {
 
     private CommittedRecords() {}
 
-    /** The records that count, in the order of their offsets. */
-    public static List<Record> of(PartitionLog log) {
-        long start = log.startOffset();
-        return log.read(start, Integer.MAX_VALUE, true, true).stream()
-                .flatMap(
-                        slice -> stream(slice.records()).filter(batch -> !batch.isControl() && !slice.isAborted(batch)))
+    /** Copies the committed batches of a log. The caller holds the cluster lock. */
+    public static Slice snapshot(PartitionLog log) {
+        return log.read(log.startOffset(), Integer.MAX_VALUE, true, true).orElseThrow();
+    }
+
+    /** Decodes the records of a snapshot in offset order. This may decompress, and needs no lock. */
+    public static List<Record> of(Slice snapshot) {
+        return stream(snapshot.records())
+                .filter(batch -> !batch.isControl() && !snapshot.isAborted(batch))
                 .flatMap(CommittedRecords::stream)
-                .filter(record -> record.offset() >= start)
+                .filter(record -> record.offset() >= snapshot.logStart())
                 .toList();
     }
 

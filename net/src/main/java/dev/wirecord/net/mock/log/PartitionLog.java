@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The batches of one partition, in memory. Safe for use by many threads. */
+/** The batches of one partition, in memory. */
 public final class PartitionLog {
 
     private final Storage storage;
@@ -35,17 +35,17 @@ public final class PartitionLog {
     }
 
     /** The first offset. */
-    public synchronized long startOffset() {
+    public long startOffset() {
         return startOffset;
     }
 
     /** The offset after the last record. */
-    public synchronized long endOffset() {
+    public long endOffset() {
         return endOffset;
     }
 
     /** The offset up to which no transaction is open. */
-    public synchronized long stableEnd() {
+    public long stableEnd() {
         return producers.values().stream()
                 .map(ProducerState::transactionStart)
                 .flatMapToLong(OptionalLong::stream)
@@ -54,19 +54,19 @@ public final class PartitionLog {
     }
 
     /** The idempotent producers that have written to it. */
-    public synchronized List<ActiveProducer> producers() {
+    public List<ActiveProducer> producers() {
         return producers.entrySet().stream()
                 .map(producer -> producer.getValue().describe(producer.getKey()))
                 .toList();
     }
 
     /** How many bytes it has. */
-    public synchronized long sizeInBytes() {
+    public long sizeInBytes() {
         return batches.isEmpty() ? 0 : endBytes - batches.get(0).start();
     }
 
     /** Notes that a new leader writes what comes now. */
-    public synchronized void lead(int epoch) {
+    public void lead(int epoch) {
         leaderEpoch = epoch;
         epochs.begin(epoch, endOffset);
     }
@@ -86,7 +86,7 @@ public final class PartitionLog {
         return append(wanted, settings, now);
     }
 
-    private synchronized Append append(RecordBatch batch, LogSettings settings, long now) {
+    private Append append(RecordBatch batch, LogSettings settings, long now) {
         boolean isNumbered = batch.producerId() >= 0;
         ProducerState producer = isNumbered ? producers.get(batch.producerId()) : null;
         if (producer != null) {
@@ -120,7 +120,7 @@ public final class PartitionLog {
      *
      * @throws Refusal when a producer with a newer epoch has taken over
      */
-    public synchronized void endTransaction(
+    public void endTransaction(
             long producerId, short producerEpoch, boolean isCommitted, int coordinatorEpoch, long now) {
         ProducerState producer = producers.computeIfAbsent(producerId, any -> new ProducerState());
         producer.requireEpoch(producerEpoch);
@@ -148,7 +148,7 @@ public final class PartitionLog {
      * @param isCommitted whether to stop at the first open transaction
      * @return nothing when the log does not have that offset
      */
-    public synchronized Optional<Slice> read(long offset, int maxBytes, boolean needsOne, boolean isCommitted) {
+    public Optional<Slice> read(long offset, int maxBytes, boolean needsOne, boolean isCommitted) {
         if (offset < startOffset || offset > endOffset) {
             return Optional.empty();
         }
@@ -189,7 +189,7 @@ public final class PartitionLog {
     }
 
     /** How many bytes a fetch from an offset on would find. */
-    public synchronized long bytesFrom(long offset, boolean isCommitted) {
+    public long bytesFrom(long offset, boolean isCommitted) {
         int first = indexOf(offset);
         int end = isCommitted ? indexOf(stableEnd()) : batches.size();
         return first >= end
@@ -213,17 +213,17 @@ public final class PartitionLog {
     }
 
     /** The first offset, with the epoch of its leader. */
-    public synchronized FoundOffset earliest() {
+    public FoundOffset earliest() {
         return new FoundOffset(startOffset, -1, epochs.at(startOffset));
     }
 
     /** The end of the log, or of what is committed. */
-    public synchronized FoundOffset latest(boolean isCommitted) {
+    public FoundOffset latest(boolean isCommitted) {
         return new FoundOffset(isCommitted ? stableEnd() : endOffset, -1, leaderEpoch);
     }
 
     /** The first record that is not older than a time, in milliseconds since 1970. */
-    public synchronized FoundOffset atTime(long timestamp) {
+    public FoundOffset atTime(long timestamp) {
         for (StoredBatch stored : batches) {
             if (stored.maxTimestamp() >= timestamp) {
                 for (Record record : stored.batch()) {
@@ -237,7 +237,7 @@ public final class PartitionLog {
     }
 
     /** The first record with the largest timestamp. */
-    public synchronized FoundOffset newest() {
+    public FoundOffset newest() {
         return batches.stream()
                 .max(Comparator.comparingLong(StoredBatch::maxTimestamp)
                         .thenComparing(StoredBatch::baseOffset, Comparator.reverseOrder()))
@@ -251,7 +251,7 @@ public final class PartitionLog {
     }
 
     /** The last record of an epoch's leader, as the offset after it; -1 when that is not known. */
-    public synchronized FoundOffset endOfEpoch(int epoch) {
+    public FoundOffset endOfEpoch(int epoch) {
         LeaderEpochs.End end = epochs.end(epoch, endOffset);
         return new FoundOffset(end.offset(), -1, end.epoch());
     }
@@ -262,7 +262,7 @@ public final class PartitionLog {
      * @param offset the new first offset; -1 for the end of the log
      * @return the first offset that is left, or nothing when the log does not have that offset
      */
-    public synchronized OptionalLong deleteBefore(long offset) {
+    public OptionalLong deleteBefore(long offset) {
         long start = offset == -1 ? endOffset : offset;
         if (start < 0 || start > endOffset) {
             return OptionalLong.empty();
@@ -280,7 +280,7 @@ public final class PartitionLog {
     }
 
     /** Deletes what is older than its topic wants, and what is too much. */
-    public synchronized void retain(LogSettings settings, long now) {
+    public void retain(LogSettings settings, long now) {
         int count = 0;
         while (count < batches.size() && isOver(batches.get(count), settings, now)) {
             count++;
@@ -297,7 +297,7 @@ public final class PartitionLog {
     }
 
     /** Gives its room back, when nobody needs it any more. */
-    public synchronized void delete() {
+    public void delete() {
         storage.release(sizeInBytes());
         batches.clear();
     }

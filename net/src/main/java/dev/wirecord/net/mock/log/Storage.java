@@ -2,13 +2,12 @@ package dev.wirecord.net.mock.log;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Refusal;
-import java.util.concurrent.atomic.AtomicLong;
 
-/** How much all logs of a cluster may store together. Safe for use by many threads. */
+/** How much all logs of a cluster may store together. */
 public final class Storage {
 
     private final long limit;
-    private final AtomicLong used = new AtomicLong();
+    private long used;
 
     /** Room for that many bytes. */
     public Storage(long limit) {
@@ -17,28 +16,28 @@ public final class Storage {
 
     /** How many bytes are stored. */
     public long used() {
-        return used.get();
+        return used;
     }
 
     /** Takes room for a batch. */
     void take(int bytes) {
-        if (used.addAndGet(bytes) > limit) {
-            long before = used.addAndGet(-bytes);
+        if (used + bytes > limit) {
             // Producers try again for ever after a storage error; this one they show at once.
             throw new Refusal(
                     KafkaError.POLICY_VIOLATION,
-                    "The mock stores at most " + limit + " bytes and has " + before + ". Raise the limit with "
+                    "The mock stores at most " + limit + " bytes and has " + used + ". Raise the limit with "
                             + "MockBroker.builder().maxStoredBytes(..), or call reset() between tests.");
         }
+        used += bytes;
     }
 
     /** Takes room for what has to be stored in any case. */
     void force(int bytes) {
-        used.addAndGet(bytes);
+        used += bytes;
     }
 
     /** Gives room back. */
     void release(long bytes) {
-        used.addAndGet(-bytes);
+        used -= bytes;
     }
 }

@@ -2,12 +2,12 @@ package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.log.PartitionLog;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 
-/** One partition: its log, which brokers have it, and which of them leads. Safe for use by many threads. */
+/** One partition: its log, which brokers have it, and which of them leads. */
 public final class Partition {
 
     /** The id of a leader that does not exist. */
@@ -22,10 +22,10 @@ public final class Partition {
     public record Leader(int broker, int epoch) {}
 
     private final int index;
-    private volatile List<Integer> replicas;
+    private List<Integer> replicas;
     private final PartitionLog log;
-    private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
-    private volatile Leader leader;
+    private final Set<Runnable> watchers = new LinkedHashSet<>();
+    private Leader leader;
 
     Partition(int index, List<Integer> replicas, PartitionLog log) {
         this.index = index;
@@ -61,11 +61,10 @@ public final class Partition {
      * @return NONE, or the error that sends the client to the right broker
      */
     public KafkaError check(int broker, int knownEpoch) {
-        Leader now = leader;
-        if (knownEpoch >= 0 && knownEpoch != now.epoch() && replicas.contains(broker)) {
-            return knownEpoch < now.epoch() ? KafkaError.FENCED_LEADER_EPOCH : KafkaError.UNKNOWN_LEADER_EPOCH;
+        if (knownEpoch >= 0 && knownEpoch != leader.epoch() && replicas.contains(broker)) {
+            return knownEpoch < leader.epoch() ? KafkaError.FENCED_LEADER_EPOCH : KafkaError.UNKNOWN_LEADER_EPOCH;
         }
-        return now.broker() == broker ? KafkaError.NONE : KafkaError.NOT_LEADER_OR_FOLLOWER;
+        return leader.broker() == broker ? KafkaError.NONE : KafkaError.NOT_LEADER_OR_FOLLOWER;
     }
 
     /** Makes another broker the leader, which has to have the partition. */
@@ -79,13 +78,11 @@ public final class Partition {
 
     /** Makes another broker the leader. */
     void lead(int broker) {
-        synchronized (this) {
-            if (leader.broker() == broker) {
-                return;
-            }
-            leader = new Leader(broker, leader.epoch() + 1);
-            log.lead(leader.epoch());
+        if (leader.broker() == broker) {
+            return;
         }
+        leader = new Leader(broker, leader.epoch() + 1);
+        log.lead(leader.epoch());
         changed();
     }
 
@@ -114,6 +111,7 @@ public final class Partition {
 
     /** Tells all watchers. Whoever writes to the log calls it. */
     public void changed() {
-        watchers.forEach(Runnable::run);
+        // A watcher removes itself when its fetch completes.
+        List.copyOf(watchers).forEach(Runnable::run);
     }
 }

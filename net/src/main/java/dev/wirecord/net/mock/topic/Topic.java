@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A topic, its configuration and its partitions. Safe for use by many threads. */
+/** A topic, its configuration and its partitions. */
 public final class Topic {
 
     private final String name;
     private final UUID id = UUID.randomUUID();
-    private volatile Map<String, String> options;
+    private Map<String, String> options;
     private Map<String, String> inherited;
-    private volatile LogSettings settings;
-    private volatile List<Partition> partitions;
+    private LogSettings settings;
+    private List<Partition> partitions;
 
     Topic(String name, Map<String, String> options, Map<String, String> inherited, List<Partition> partitions) {
         this.name = name;
@@ -42,13 +42,13 @@ public final class Topic {
     }
 
     /** Gives it another configuration, which is complete but for the defaults. */
-    synchronized void configure(Map<String, String> newOptions) {
+    void configure(Map<String, String> newOptions) {
         settings = settings(newOptions, inherited);
         options = Map.copyOf(newOptions);
     }
 
     /** Gives it other values for the options that nobody sets. */
-    synchronized void inherit(Map<String, String> newInherited) {
+    void inherit(Map<String, String> newInherited) {
         inherited = newInherited;
         settings = settings(options, newInherited);
     }
@@ -71,11 +71,10 @@ public final class Topic {
 
     /** One of its partitions; empty when it does not have that many. */
     public Optional<Partition> partition(int index) {
-        List<Partition> all = partitions;
-        return index >= 0 && index < all.size() ? Optional.of(all.get(index)) : Optional.empty();
+        return index >= 0 && index < partitions.size() ? Optional.of(partitions.get(index)) : Optional.empty();
     }
 
-    synchronized void add(List<Partition> more) {
+    void add(List<Partition> more) {
         List<Partition> all = new ArrayList<>(partitions);
         all.addAll(more);
         partitions = List.copyOf(all);

@@ -7,23 +7,22 @@ import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Storage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
-/** All topics of a cluster. Safe for use by many threads. */
+/** All topics of a cluster. */
 public final class Topics {
 
     private final Cluster cluster;
     private final Storage storage;
     private final Map<String, Topic> byName = new TreeMap<>();
-    private final Map<UUID, Topic> byId = new ConcurrentHashMap<>();
+    private final Map<UUID, Topic> byId = new HashMap<>();
     private Map<String, String> ofBrokers = Map.of();
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> listeners = new ArrayList<>();
 
     /** No topics yet. */
     public Topics(Cluster cluster, Storage storage) {
@@ -32,12 +31,12 @@ public final class Topics {
     }
 
     /** All topics, by their names. */
-    public synchronized Collection<Topic> all() {
+    public Collection<Topic> all() {
         return List.copyOf(byName.values());
     }
 
     /** The topic of that name. */
-    public synchronized Optional<Topic> find(String name) {
+    public Optional<Topic> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
@@ -47,12 +46,12 @@ public final class Topics {
     }
 
     /** What is set for all brokers, by the names that brokers have for it. */
-    synchronized Map<String, String> ofBrokers() {
+    Map<String, String> ofBrokers() {
         return ofBrokers;
     }
 
     /** Gives all topics what is set for all brokers, where they have no value of their own. */
-    public synchronized void inherit(Map<String, String> newOfBrokers) {
+    public void inherit(Map<String, String> newOfBrokers) {
         ofBrokers = Map.copyOf(newOfBrokers);
         Map<String, String> inherited = TopicOptions.inherited(ofBrokers);
         byName.values().forEach(topic -> topic.inherit(inherited));
@@ -77,26 +76,18 @@ public final class Topics {
 
     private Topic add(String name, List<List<Integer>> replicas, Map<String, String> options) {
         Topic topic = new Topic(name, options, TopicOptions.inherited(ofBrokers()), partitions(0, replicas));
-        synchronized (this) {
-            if (byName.containsKey(name)) {
-                throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic \"" + name + "\" already.");
-            }
-            byName.put(name, topic);
-            byId.put(topic.id(), topic);
+        if (byName.containsKey(name)) {
+            throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic \"" + name + "\" already.");
         }
+        byName.put(name, topic);
+        byId.put(topic.id(), topic);
         changed();
         return topic;
     }
 
     /** The topic of that name, which is created where there is none. */
     public Topic findOrCreate(String name, Placement placement) {
-        synchronized (this) {
-            Topic existing = byName.get(name);
-            if (existing != null) {
-                return existing;
-            }
-            return add(name, placement.usual(), Map.of());
-        }
+        return find(name).orElseGet(() -> add(name, placement.usual(), Map.of()));
     }
 
     private List<Partition> partitions(int first, List<List<Integer>> replicas) {
@@ -131,10 +122,8 @@ public final class Topics {
 
     /** Deletes a topic with its records. */
     public void delete(Topic topic) {
-        synchronized (this) {
-            byName.remove(topic.name(), topic);
-            byId.remove(topic.id());
-        }
+        byName.remove(topic.name(), topic);
+        byId.remove(topic.id());
         topic.delete();
         changed();
     }

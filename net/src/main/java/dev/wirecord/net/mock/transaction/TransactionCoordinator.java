@@ -101,17 +101,15 @@ public final class TransactionCoordinator implements Behaviour {
     private InitProducerIdResponse initTransactional(String id, InitProducerIdRequest request) {
         Optional<Transaction.Outcome> left;
         InitProducerIdResponseBuilder response = new InitProducerIdResponseBuilder();
-        synchronized (transactions) {
-            Transaction transaction = transactions.findOrCreate(id);
-            boolean isOpen = transaction.state() == Transaction.State.ONGOING;
-            left = isOpen ? Optional.of(transaction.end(false, true)) : Optional.empty();
-            KafkaError error = isOpen
-                    ? KafkaError.CONCURRENT_TRANSACTIONS
-                    : transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
-            response.errorCode(error.code());
-            if (error == KafkaError.NONE) {
-                response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
-            }
+        Transaction transaction = transactions.findOrCreate(id);
+        boolean isOpen = transaction.state() == Transaction.State.ONGOING;
+        left = isOpen ? Optional.of(transaction.end(false, true)) : Optional.empty();
+        KafkaError error = isOpen
+                ? KafkaError.CONCURRENT_TRANSACTIONS
+                : transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
+        response.errorCode(error.code());
+        if (error == KafkaError.NONE) {
+            response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
         }
         left.ifPresent(transactions::tell);
         return response.build();

@@ -2,6 +2,7 @@ package dev.wirecord.net.mock.transaction;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Clock;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.OffsetTransactions;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.topic.Partition;
@@ -14,13 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** All transactions of a cluster, by their transactional ids. Safe for use by many threads. */
+/** All transactions of a cluster, by their transactional ids. */
 public final class Transactions implements OffsetTransactions {
 
     private static final Logger LOG = System.getLogger(Transactions.class.getName());
@@ -30,18 +30,20 @@ public final class Transactions implements OffsetTransactions {
 
     private final Topics topics;
     private final Clock clock;
+    private final ClusterLock lock;
     private final Map<String, Transaction> byId = new TreeMap<>();
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<Listener> listeners = new ArrayList<>();
     private long lastProducerId = -1;
 
     /** Writes the ends of transactions into the topics of a cluster. */
-    public Transactions(Topics topics, Clock clock) {
+    public Transactions(Topics topics, Clock clock, ClusterLock lock) {
         this.topics = topics;
         this.clock = clock;
+        this.lock = lock;
         clock.onAdvance(this::abortOverdue);
     }
 
-    synchronized long newProducerId() {
+    long newProducerId() {
         return ++lastProducerId;
     }
 
@@ -51,19 +53,19 @@ public final class Transactions implements OffsetTransactions {
     }
 
     /** Reads or changes what belongs to a transactional id; empty when nobody used it. */
-    synchronized <T> Optional<T> with(String transactionalId, Function<Transaction, T> use) {
+    <T> Optional<T> with(String transactionalId, Function<Transaction, T> use) {
         return Optional.ofNullable(byId.get(transactionalId)).map(use);
     }
 
-    synchronized List<String> ids() {
+    List<String> ids() {
         return List.copyOf(byId.keySet());
     }
 
-    synchronized Transaction findOrCreate(String transactionalId) {
+    Transaction findOrCreate(String transactionalId) {
         return byId.computeIfAbsent(transactionalId, any -> new Transaction(this::newProducerId));
     }
 
-    synchronized void clear() {
+    void clear() {
         byId.clear();
     }
 
@@ -73,7 +75,7 @@ public final class Transactions implements OffsetTransactions {
      * @param adds whether the partition becomes part of the transaction with this; otherwise it has to be part of it
      * @return NONE, or the error that the producer gets
      */
-    public synchronized KafkaError admit(
+    public KafkaError admit(
             String transactionalId, long producerId, short epoch, String topic, int partition, boolean adds) {
         Transaction.Part part = new Transaction.Part(topic, partition);
         return admit(
@@ -86,7 +88,7 @@ public final class Transactions implements OffsetTransactions {
     }
 
     @Override
-    public synchronized KafkaError admit(
+    public KafkaError admit(
             String transactionalId, long producerId, short producerEpoch, String groupId, boolean addsGroup) {
         return admit(
                 transactionalId,
@@ -132,13 +134,11 @@ public final class Transactions implements OffsetTransactions {
     /** Aborts the transactions that are open for too long, and fences their producers. */
     private void abortOverdue() {
         List<Transaction.Outcome> outcomes = new ArrayList<>();
-        synchronized (this) {
-            long now = clock.millis();
-            for (Transaction transaction : byId.values()) {
-                if (transaction.state() == Transaction.State.ONGOING
-                        && now - transaction.startTime() > transaction.timeoutMs()) {
-                    outcomes.add(transaction.end(false, true));
-                }
+        long now = clock.millis();
+        for (Transaction transaction : byId.values()) {
+            if (transaction.state() == Transaction.State.ONGOING
+                    && now - transaction.startTime() > transaction.timeoutMs()) {
+                outcomes.add(transaction.end(false, true));
             }
         }
         outcomes.forEach(this::tell);
@@ -163,7 +163,9 @@ public final class Transactions implements OffsetTransactions {
                     .endTransaction(outcome.producerId(), outcome.epoch(), outcome.isCommitted(), 0, clock.millis());
             partition.changed();
         } catch (Refusal e) {
-            LOG.log(Level.WARNING, "a transaction did not end in partition " + partition.index(), e);
+            // Log handlers are user code.
+            lock.runOutside(
+                    () -> LOG.log(Level.WARNING, "a transaction did not end in partition " + partition.index(), e));
         }
     }
 }

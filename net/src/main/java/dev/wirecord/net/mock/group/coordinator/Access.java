@@ -27,9 +27,7 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions) {
         if (check(caller, groupId) != KafkaError.NONE) {
             throw new Refusal(KafkaError.NOT_COORDINATOR, "Another broker coordinates \"" + groupId + "\".");
         }
-        synchronized (groups) {
-            return use.apply(groups);
-        }
+        return use.apply(groups);
     }
 
     /** As {@link #use}, for groups with members, which need a name. */

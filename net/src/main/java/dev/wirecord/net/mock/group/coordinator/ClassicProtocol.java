@@ -54,9 +54,7 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, Caller caller) {
-        synchronized (access.groups()) {
-            return access.expulsions().join(request.groupId(), caller, () -> answerJoin(request, caller));
-        }
+        return access.expulsions().join(request.groupId(), caller, () -> answerJoin(request, caller));
     }
 
     private CompletionStage<JoinGroupResponse> answerJoin(JoinGroupRequest request, Caller caller) {

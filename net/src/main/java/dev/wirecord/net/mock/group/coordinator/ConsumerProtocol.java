@@ -45,9 +45,7 @@ final class ConsumerProtocol implements Handlers {
         if (request.memberEpoch() != 0) {
             return answer.get();
         }
-        synchronized (access.groups()) {
-            return access.expulsions().join(request.groupId(), caller, answer);
-        }
+        return access.expulsions().join(request.groupId(), caller, answer);
     }
 
     private ConsumerGroupHeartbeatResponse answer(ConsumerGroupHeartbeatRequest request, Caller caller) {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Lets expelled members wait until the others have all partitions. Clients join again at once, and without this nobody would
- * see how the others take over. Used by one thread at a time.
+ * see how the others take over.
  */
 final class Expulsions {
 

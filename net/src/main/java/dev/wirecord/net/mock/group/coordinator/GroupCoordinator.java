@@ -46,7 +46,7 @@ public final class GroupCoordinator implements Behaviour {
                 new ConsumerProtocol(access, readable, settings, mixed),
                 new ShareProtocol(access, shares),
                 new ShareFetches(access, topics, shares),
-                new ShareAcknowledgements(access, shares),
+                new ShareAcknowledgements(shares),
                 new ShareOffsets(access, topics, shares),
                 new OffsetCommits(access, store),
                 new TransactionalCommits(access, store, transactions),
@@ -67,24 +67,20 @@ public final class GroupCoordinator implements Behaviour {
 
     /** A group as it is now; empty when there is none of that name. */
     public Optional<GroupSnapshot> find(String groupId) {
-        synchronized (groups) {
-            return groups.find(groupId)
-                    .map(group -> new GroupSnapshot(
-                            group.state(),
-                            group.assignments(),
-                            groups.offsets(groupId).all()));
-        }
+        return groups.find(groupId)
+                .map(group -> new GroupSnapshot(
+                        group.state(),
+                        group.assignments(),
+                        groups.offsets(groupId).all()));
     }
 
     /** What members of a share group have had of a topic, by partition; empty when there is no such group. */
     public Map<Integer, List<SharedRecord>> shared(String groupId, String topic) {
-        synchronized (groups) {
-            return groups.find(groupId)
-                    .filter(ShareGroup.class::isInstance)
-                    .map(ShareGroup.class::cast)
-                    .flatMap(group -> topics.find(topic).map(known -> group.records(known.id())))
-                    .orElse(Map.of());
-        }
+        return groups.find(groupId)
+                .filter(ShareGroup.class::isInstance)
+                .map(ShareGroup.class::cast)
+                .flatMap(group -> topics.find(topic).map(known -> group.records(known.id())))
+                .orElse(Map.of());
     }
 
     /**
@@ -95,26 +91,22 @@ public final class GroupCoordinator implements Behaviour {
      * @return how many members had that name
      */
     public int expel(String groupId, String name) {
-        synchronized (groups) {
-            Optional<Group> group = groups.find(groupId);
-            List<AssignedMember> expelled = group.stream()
-                    .flatMap(found -> found.assignments().stream())
-                    .filter(member -> member.isCalled(name))
-                    .toList();
-            for (AssignedMember member : expelled) {
-                group.ifPresent(found -> found.expel(member.id()));
-                expulsions.add(groupId, member.client());
-            }
-            return expelled.size();
+        Optional<Group> group = groups.find(groupId);
+        List<AssignedMember> expelled = group.stream()
+                .flatMap(found -> found.assignments().stream())
+                .filter(member -> member.isCalled(name))
+                .toList();
+        for (AssignedMember member : expelled) {
+            group.ifPresent(found -> found.expel(member.id()));
+            expulsions.add(groupId, member.client());
         }
+        return expelled.size();
     }
 
     private void forgetDeleted() {
-        synchronized (groups) {
-            groups.offsets()
-                    .forEach(offsets -> offsets.remove(
-                            partition -> topics.find(partition.topic()).isEmpty()));
-        }
+        groups.offsets()
+                .forEach(offsets -> offsets.remove(
+                        partition -> topics.find(partition.topic()).isEmpty()));
     }
 
     @Override
@@ -124,17 +116,13 @@ public final class GroupCoordinator implements Behaviour {
 
     @Override
     public void reset() {
-        synchronized (groups) {
-            expulsions.clear();
-            groups.clear();
-            shareSessions.clear();
-        }
+        expulsions.clear();
+        groups.clear();
+        shareSessions.clear();
     }
 
     @Override
     public void stopped(int broker) {
-        synchronized (groups) {
-            shareSessions.stopped(broker);
-        }
+        shareSessions.stopped(broker);
     }
 }

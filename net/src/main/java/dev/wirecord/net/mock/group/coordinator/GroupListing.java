@@ -31,25 +31,21 @@ final class GroupListing implements Handlers {
     }
 
     private ListGroupsResponse list(ListGroupsRequest request, Caller caller) {
-        synchronized (access.groups()) {
-            return new ListGroupsResponseBuilder()
-                    .groups(access.groups().all().entrySet().stream()
-                            .filter(entry -> access.check(caller, entry.getKey()) == KafkaError.NONE)
-                            .filter(entry -> isWanted(
-                                            request.statesFilter(),
-                                            entry.getValue().state())
-                                    && isWanted(
-                                            request.typesFilter(),
-                                            entry.getValue().type()))
-                            .map(entry -> new ListGroupsResponse_ListedGroupBuilder()
-                                    .groupId(entry.getKey())
-                                    .protocolType(entry.getValue().protocolType())
-                                    .groupState(entry.getValue().state())
-                                    .groupType(entry.getValue().type())
-                                    .build())
-                            .toList())
-                    .build();
-        }
+        return new ListGroupsResponseBuilder()
+                .groups(access.groups().all().entrySet().stream()
+                        .filter(entry -> access.check(caller, entry.getKey()) == KafkaError.NONE)
+                        .filter(entry -> isWanted(
+                                        request.statesFilter(), entry.getValue().state())
+                                && isWanted(
+                                        request.typesFilter(), entry.getValue().type()))
+                        .map(entry -> new ListGroupsResponse_ListedGroupBuilder()
+                                .groupId(entry.getKey())
+                                .protocolType(entry.getValue().protocolType())
+                                .groupState(entry.getValue().state())
+                                .groupType(entry.getValue().type())
+                                .build())
+                        .toList())
+                .build();
     }
 
     private static boolean isWanted(List<String> filter, String word) {

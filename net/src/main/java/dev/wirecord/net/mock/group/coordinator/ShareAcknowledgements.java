@@ -17,11 +17,9 @@ import java.util.UUID;
 /** Hears what members of share groups have done with their records. */
 final class ShareAcknowledgements implements Handlers {
 
-    private final Access access;
     private final ShareAccess shares;
 
-    ShareAcknowledgements(Access access, ShareAccess shares) {
-        this.access = access;
+    ShareAcknowledgements(ShareAccess shares) {
         this.shares = shares;
     }
 
@@ -31,34 +29,28 @@ final class ShareAcknowledgements implements Handlers {
     }
 
     private ShareAcknowledgeResponse acknowledge(ShareAcknowledgeRequest request, Caller caller) {
-        synchronized (access.groups()) {
-            ShareGroup group = shares.find(request.groupId());
-            shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
-            ShareAcknowledgeResponse response = new ShareAcknowledgeResponseBuilder()
-                    .acquisitionLockTimeoutMs(
-                            (int) group.settings().recordLock().toMillis())
-                    .responses(request.topics().stream()
-                            .map(topic -> new ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder()
-                                    .topicId(topic.topicId())
-                                    .partitions(topic.partitions().stream()
-                                            .map(partition -> new ShareAcknowledgeResponse_PartitionDataBuilder()
-                                                    .partitionIndex(partition.partitionIndex())
-                                                    .errorCode(acknowledge(
-                                                                    group,
-                                                                    request.memberId(),
-                                                                    topic.topicId(),
-                                                                    partition)
-                                                            .code())
-                                                    .build())
-                                            .toList())
-                                    .build())
-                            .toList())
-                    .build();
-            if (request.shareSessionEpoch() == ShareSessions.LAST) {
-                group.release(request.memberId());
-            }
-            return response;
+        ShareGroup group = shares.find(request.groupId());
+        shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
+        ShareAcknowledgeResponse response = new ShareAcknowledgeResponseBuilder()
+                .acquisitionLockTimeoutMs((int) group.settings().recordLock().toMillis())
+                .responses(request.topics().stream()
+                        .map(topic -> new ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder()
+                                .topicId(topic.topicId())
+                                .partitions(topic.partitions().stream()
+                                        .map(partition -> new ShareAcknowledgeResponse_PartitionDataBuilder()
+                                                .partitionIndex(partition.partitionIndex())
+                                                .errorCode(acknowledge(
+                                                                group, request.memberId(), topic.topicId(), partition)
+                                                        .code())
+                                                .build())
+                                        .toList())
+                                .build())
+                        .toList())
+                .build();
+        if (request.shareSessionEpoch() == ShareSessions.LAST) {
+            group.release(request.memberId());
         }
+        return response;
     }
 
     private KafkaError acknowledge(ShareGroup group, String memberId, UUID topicId, AcknowledgePartition partition) {

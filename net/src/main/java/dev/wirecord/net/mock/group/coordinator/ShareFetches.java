@@ -73,47 +73,43 @@ final class ShareFetches implements Handlers {
     }
 
     private CompletionStage<ShareFetchResponse> fetch(ShareFetchRequest request, Caller caller) {
-        synchronized (access.groups()) {
-            if (access.groups().hasForgotten(request.groupId())) {
-                return noSession(KafkaError.SHARE_SESSION_NOT_FOUND);
-            }
-            ShareGroup group = shares.find(request.groupId());
-            Set<TopicIdPartition> partitions;
-            try {
-                partitions = shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
-            } catch (Refusal e) {
-                return noSession(e.error());
-            }
-            Map<TopicIdPartition, KafkaError> acknowledged = new LinkedHashMap<>();
-            request.topics()
-                    .forEach(topic -> topic.partitions().forEach(partition -> {
-                        TopicIdPartition id = new TopicIdPartition(topic.topicId(), partition.partitionIndex());
-                        partitions.add(id);
-                        if (!partition.acknowledgementBatches().isEmpty()) {
-                            acknowledged.put(id, acknowledge(group, request.memberId(), id, partition));
-                        }
-                    }));
-            request.forgottenTopicsData()
-                    .forEach(topic -> topic.partitions()
-                            .forEach(partition -> partitions.remove(new TopicIdPartition(topic.topicId(), partition))));
-            boolean isLast = request.shareSessionEpoch() == ShareSessions.LAST;
-            if (isLast) {
-                group.release(request.memberId());
-            }
-            CompletableFuture<ShareFetchResponse> answer = new CompletableFuture<>();
-            answerOrWait(new Pending(
-                    request,
-                    caller,
-                    group,
-                    isLast ? Set.of() : partitions,
-                    acknowledged,
-                    System.nanoTime()
-                            + (isLast
-                                    ? 0
-                                    : Duration.ofMillis(request.maxWaitMs()).toNanos()),
-                    answer));
-            return answer;
+        if (access.groups().hasForgotten(request.groupId())) {
+            return noSession(KafkaError.SHARE_SESSION_NOT_FOUND);
         }
+        ShareGroup group = shares.find(request.groupId());
+        Set<TopicIdPartition> partitions;
+        try {
+            partitions = shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
+        } catch (Refusal e) {
+            return noSession(e.error());
+        }
+        Map<TopicIdPartition, KafkaError> acknowledged = new LinkedHashMap<>();
+        request.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    TopicIdPartition id = new TopicIdPartition(topic.topicId(), partition.partitionIndex());
+                    partitions.add(id);
+                    if (!partition.acknowledgementBatches().isEmpty()) {
+                        acknowledged.put(id, acknowledge(group, request.memberId(), id, partition));
+                    }
+                }));
+        request.forgottenTopicsData()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> partitions.remove(new TopicIdPartition(topic.topicId(), partition))));
+        boolean isLast = request.shareSessionEpoch() == ShareSessions.LAST;
+        if (isLast) {
+            group.release(request.memberId());
+        }
+        CompletableFuture<ShareFetchResponse> answer = new CompletableFuture<>();
+        answerOrWait(new Pending(
+                request,
+                caller,
+                group,
+                isLast ? Set.of() : partitions,
+                acknowledged,
+                System.nanoTime()
+                        + (isLast ? 0 : Duration.ofMillis(request.maxWaitMs()).toNanos()),
+                answer));
+        return answer;
     }
 
     /** Clients begin another session, but give up when they find the error in their partitions. */

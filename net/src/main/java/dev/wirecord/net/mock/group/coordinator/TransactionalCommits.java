@@ -40,9 +40,7 @@ final class TransactionalCommits implements Handlers {
     }
 
     private void end(String groupId, long producerId, boolean isCommitted) {
-        synchronized (access.groups()) {
-            access.groups().offsets(groupId).end(producerId, isCommitted);
-        }
+        access.groups().offsets(groupId).end(producerId, isCommitted);
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Which records of a partition members of a share group have, and which are done. Used by one thread at a time. */
+/** Which records of a partition members of a share group have, and which are done. */
 public final class SharePartition {
 
     /** What members say of offsets without a record for them, such as the end of a transaction. */

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Which partitions members read from which broker, so that they need not say it each time. Used by one thread at a time. */
+/** Which partitions members read from which broker, so that they need not say it each time. */
 public final class ShareSessions {
 
     /** The epoch of the request that ends a session. */

@@ -11,6 +11,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.Refusal;
@@ -30,12 +31,13 @@ import org.junit.jupiter.api.Test;
 
 class GroupCoordinatorTest {
 
-    private final Clock clock = new Clock();
+    private final ClusterLock lock = new ClusterLock(task -> new Thread(task).start());
+    private final Clock clock = new Clock(lock);
     private final Cluster cluster = new Cluster();
     private final Topics topics = new Topics(cluster, new Storage(1000));
     private final GroupCoordinator coordinator =
-            new GroupCoordinator(cluster, topics, clock, new Transactions(topics, clock));
-    private final Apis apis = new Apis();
+            new GroupCoordinator(cluster, topics, clock, new Transactions(topics, clock, lock));
+    private final Apis apis = new Apis(lock);
 
     @BeforeEach
     void start() {
@@ -67,17 +69,21 @@ class GroupCoordinatorTest {
         return (ConsumerGroupHeartbeatResponse) send(clientId, epoch).join();
     }
 
+    private int expel(String groupId, String member) {
+        return lock.call(() -> coordinator.expel(groupId, member));
+    }
+
     @Test
     void membersAreExpelledByTheNameOfTheirClient() {
         int epoch = beat("one", 0).memberEpoch();
         beat("two", 0);
 
-        assertEquals(1, coordinator.expel("readers", "one"));
-        assertEquals(0, coordinator.expel("readers", "one"));
-        assertEquals(0, coordinator.expel("others", "two"));
+        assertEquals(1, expel("readers", "one"));
+        assertEquals(0, expel("readers", "one"));
+        assertEquals(0, expel("others", "two"));
 
         assertEquals(KafkaError.UNKNOWN_MEMBER_ID.code(), beat("one", epoch).errorCode());
-        GroupSnapshot left = coordinator.find("readers").orElseThrow();
+        GroupSnapshot left = lock.call(() -> coordinator.find("readers")).orElseThrow();
         assertEquals(
                 List.of("id of two"),
                 left.members().stream().map(AssignedMember::id).toList());
@@ -87,7 +93,7 @@ class GroupCoordinatorTest {
     void anExpelledMemberComesBackWhenTheOthersHaveTakenOver() throws Exception {
         beat("one", 0);
         int epoch = beat("two", 0).memberEpoch();
-        coordinator.expel("readers", "one");
+        expel("readers", "one");
 
         CompletableFuture<Object> joining = send("one", 0);
         assertThrows(TimeoutException.class, () -> joining.get(200, TimeUnit.MILLISECONDS));
@@ -115,8 +121,8 @@ class GroupCoordinatorTest {
     void aResetForgetsAllGroups() {
         beat("one", 0);
 
-        coordinator.reset();
+        lock.run(coordinator::reset);
 
-        assertEquals(Optional.empty(), coordinator.find("readers"));
+        assertEquals(Optional.empty(), lock.call(() -> coordinator.find("readers")));
     }
 }
