@@ -28,7 +28,6 @@ import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
-import java.util.Optional;
 
 /** Gives idempotent producers their ids, and begins and ends transactions. */
 public final class TransactionCoordinator implements Behaviour {
@@ -99,19 +98,18 @@ public final class TransactionCoordinator implements Behaviour {
     }
 
     private InitProducerIdResponse initTransactional(String id, InitProducerIdRequest request) {
-        Optional<Transaction.Outcome> left;
         InitProducerIdResponseBuilder response = new InitProducerIdResponseBuilder();
         Transaction transaction = transactions.findOrCreate(id);
-        boolean isOpen = transaction.state() == Transaction.State.ONGOING;
-        left = isOpen ? Optional.of(transaction.end(false, true)) : Optional.empty();
-        KafkaError error = isOpen
-                ? KafkaError.CONCURRENT_TRANSACTIONS
-                : transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
+        if (transaction.state() == Transaction.State.ONGOING) {
+            transactions.tell(transaction.end(false, true));
+            return response.errorCode(KafkaError.CONCURRENT_TRANSACTIONS.code()).build();
+        }
+        KafkaError error =
+                transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
         response.errorCode(error.code());
         if (error == KafkaError.NONE) {
             response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
         }
-        left.ifPresent(transactions::tell);
         return response.build();
     }
 
@@ -197,27 +195,25 @@ public final class TransactionCoordinator implements Behaviour {
             return new EndTxnResponseBuilder().errorCode(error.code()).build();
         }
         boolean bumpsEpochs = caller.version() >= FIRST_THAT_BUMPS_EPOCHS;
-        EndTxnResponseBuilder response = new EndTxnResponseBuilder();
-        Optional<Transaction.Outcome> outcome = transactions
-                .with(request.transactionalId(), transaction -> end(transaction, request, bumpsEpochs, response))
-                .orElseGet(() -> {
-                    response.errorCode(KafkaError.INVALID_PRODUCER_ID_MAPPING.code());
-                    return Optional.empty();
-                });
-        outcome.ifPresent(transactions::tell);
-        return response.build();
+        return transactions
+                .find(request.transactionalId())
+                .map(transaction -> end(transaction, request, bumpsEpochs))
+                .orElseGet(() -> new EndTxnResponseBuilder()
+                        .errorCode(KafkaError.INVALID_PRODUCER_ID_MAPPING.code())
+                        .build());
     }
 
-    private static Optional<Transaction.Outcome> end(
-            Transaction transaction, EndTxnRequest request, boolean bumpsEpochs, EndTxnResponseBuilder response) {
+    private EndTxnResponse end(Transaction transaction, EndTxnRequest request, boolean bumpsEpochs) {
         Transaction.Ending ending =
                 transaction.ending(request.producerId(), request.producerEpoch(), request.committed(), bumpsEpochs);
-        Optional<Transaction.Outcome> outcome =
-                ending.isDue() ? Optional.of(transaction.end(request.committed(), bumpsEpochs)) : Optional.empty();
-        response.errorCode(ending.error().code());
+        if (ending.isDue()) {
+            transactions.tell(transaction.end(request.committed(), bumpsEpochs));
+        }
+        EndTxnResponseBuilder response =
+                new EndTxnResponseBuilder().errorCode(ending.error().code());
         if (ending.error() == KafkaError.NONE) {
             response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
         }
-        return outcome;
+        return response.build();
     }
 }

@@ -63,15 +63,13 @@ public final class TransactionListing implements Behaviour {
             return state.errorCode(KafkaError.NOT_COORDINATOR.code()).build();
         }
         return transactions
-                .with(
-                        id,
-                        transaction -> state.transactionState(
-                                        transaction.state().kafkaName())
-                                .transactionTimeoutMs(transaction.timeoutMs())
-                                .transactionStartTimeMs(transaction.startTime())
-                                .producerId(transaction.producerId())
-                                .producerEpoch(transaction.epoch())
-                                .topics(topics(transaction)))
+                .find(id)
+                .map(transaction -> state.transactionState(transaction.state().kafkaName())
+                        .transactionTimeoutMs(transaction.timeoutMs())
+                        .transactionStartTimeMs(transaction.startTime())
+                        .producerId(transaction.producerId())
+                        .producerEpoch(transaction.epoch())
+                        .topics(topics(transaction)))
                 .orElseGet(() -> state.errorCode(KafkaError.TRANSACTIONAL_ID_NOT_FOUND.code()))
                 .build();
     }
@@ -100,7 +98,7 @@ public final class TransactionListing implements Behaviour {
                                 .orElse(true))
                         .filter(id -> cluster.isCoordinator(caller.broker(), Coordination.TRANSACTION, id))
                         .flatMap(id -> transactions
-                                .with(id, transaction -> transaction)
+                                .find(id)
                                 .filter(transaction -> isWanted(transaction, request))
                                 .map(transaction -> new ListTransactionsResponse_TransactionStateBuilder()
                                         .transactionalId(id)

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** All transactions of a cluster, by their transactional ids. */
@@ -52,9 +51,9 @@ public final class Transactions implements OffsetTransactions {
         listeners.add(listener);
     }
 
-    /** Reads or changes what belongs to a transactional id; empty when nobody used it. */
-    <T> Optional<T> with(String transactionalId, Function<Transaction, T> use) {
-        return Optional.ofNullable(byId.get(transactionalId)).map(use);
+    /** Returns the transaction of a transactional id, or empty if the id is unknown. */
+    Optional<Transaction> find(String transactionalId) {
+        return Optional.ofNullable(byId.get(transactionalId));
     }
 
     List<String> ids() {
@@ -133,15 +132,13 @@ public final class Transactions implements OffsetTransactions {
 
     /** Aborts the transactions that are open for too long, and fences their producers. */
     private void abortOverdue() {
-        List<Transaction.Outcome> outcomes = new ArrayList<>();
         long now = clock.millis();
         for (Transaction transaction : byId.values()) {
             if (transaction.state() == Transaction.State.ONGOING
                     && now - transaction.startTime() > transaction.timeoutMs()) {
-                outcomes.add(transaction.end(false, true));
+                tell(transaction.end(false, true));
             }
         }
-        outcomes.forEach(this::tell);
     }
 
     /** Writes the end of a transaction to all partitions that have records of it, and tells the groups. */

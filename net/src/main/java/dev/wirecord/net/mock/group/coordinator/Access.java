@@ -6,9 +6,8 @@ import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
-import java.util.function.Function;
 
-/** Lets one request at a time use the groups, if it came to the right broker. */
+/** Gives a request access to the groups if it was sent to their coordinator. */
 record Access(Cluster cluster, Groups groups, Expulsions expulsions) {
 
     /** Whether a broker is the one to ask about a group: NONE, or the error that sends the client to the right one. */
@@ -19,22 +18,22 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions) {
     }
 
     /**
-     * Uses the groups for a request about one of them.
+     * Returns the groups for a request about one of them.
      *
-     * @throws Refusal when the client has to ask another broker, or when the group refuses
+     * @throws Refusal if another broker is the coordinator of the group
      */
-    <T> T use(Caller caller, String groupId, Function<Groups, T> use) {
+    Groups require(Caller caller, String groupId) {
         if (check(caller, groupId) != KafkaError.NONE) {
             throw new Refusal(KafkaError.NOT_COORDINATOR, "Another broker coordinates \"" + groupId + "\".");
         }
-        return use.apply(groups);
+        return groups;
     }
 
-    /** As {@link #use}, for groups with members, which need a name. */
-    <T> T useNamed(Caller caller, String groupId, Function<Groups, T> use) {
+    /** Returns the groups like {@link #require}, and also rejects an empty group id. */
+    Groups requireNamed(Caller caller, String groupId) {
         if (groupId.isEmpty()) {
             throw new Refusal(KafkaError.INVALID_GROUP_ID, "A group with members has a name.");
         }
-        return use(caller, groupId, use);
+        return require(caller, groupId);
     }
 }

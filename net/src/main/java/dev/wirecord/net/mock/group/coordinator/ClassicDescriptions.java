@@ -12,6 +12,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Operations;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.MemberView;
 
@@ -47,21 +48,19 @@ final class ClassicDescriptions implements Handlers {
         DescribeGroupsResponse_DescribedGroupBuilder result =
                 new DescribeGroupsResponse_DescribedGroupBuilder().groupId(groupId);
         try {
-            return access.use(
-                    caller,
-                    groupId,
-                    groups -> groups.find(groupId)
-                            .filter(ClassicGroup.class::isInstance)
-                            .map(ClassicGroup.class::cast)
-                            .map(group -> result.groupState(group.state())
-                                    .protocolType(group.protocolType())
-                                    .protocolData(group.protocol())
-                                    .members(group.members().stream()
-                                            .map(ClassicDescriptions::describe)
-                                            .toList())
-                                    .authorizedOperations(operations)
-                                    .build())
-                            .orElseGet(() -> missing(result, groupId, caller, operations)));
+            Groups groups = access.require(caller, groupId);
+            return groups.find(groupId)
+                    .filter(ClassicGroup.class::isInstance)
+                    .map(ClassicGroup.class::cast)
+                    .map(group -> result.groupState(group.state())
+                            .protocolType(group.protocolType())
+                            .protocolData(group.protocol())
+                            .members(group.members().stream()
+                                    .map(ClassicDescriptions::describe)
+                                    .toList())
+                            .authorizedOperations(operations)
+                            .build())
+                    .orElseGet(() -> missing(result, groupId, caller, operations));
         } catch (Refusal e) {
             return result.errorCode(e.error().code()).build();
         }

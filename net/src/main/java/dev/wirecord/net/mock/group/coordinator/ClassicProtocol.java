@@ -77,20 +77,19 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<JoinGroupResponse> joinOrRefuse(JoinGroupRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            Duration session = Duration.ofMillis(request.sessionTimeoutMs());
-            if (session.compareTo(settings.shortestSession()) < 0 || session.compareTo(settings.longestSession()) > 0) {
-                throw new Refusal(KafkaError.INVALID_SESSION_TIMEOUT, "A session cannot last for " + session + ".");
-            }
-            Optional<Group> found = groups.find(request.groupId());
-            if (found.isPresent() && found.get() instanceof ConsumerGroup group && !group.isEmpty()) {
-                return CompletableFuture.completedFuture(mixed.join(group, request, caller));
-            }
-            ClassicGroup group = found.map(Group::isEmpty).orElse(true)
-                    ? open(groups, found, request)
-                    : require(groups, request.groupId(), KafkaError.INCONSISTENT_GROUP_PROTOCOL);
-            return group.join(request, caller);
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        Duration session = Duration.ofMillis(request.sessionTimeoutMs());
+        if (session.compareTo(settings.shortestSession()) < 0 || session.compareTo(settings.longestSession()) > 0) {
+            throw new Refusal(KafkaError.INVALID_SESSION_TIMEOUT, "A session cannot last for " + session + ".");
+        }
+        Optional<Group> found = groups.find(request.groupId());
+        if (found.isPresent() && found.get() instanceof ConsumerGroup group && !group.isEmpty()) {
+            return CompletableFuture.completedFuture(mixed.join(group, request, caller));
+        }
+        ClassicGroup group = found.map(Group::isEmpty).orElse(true)
+                ? open(groups, found, request)
+                : require(groups, request.groupId(), KafkaError.INCONSISTENT_GROUP_PROTOCOL);
+        return group.join(request, caller);
     }
 
     /** A group without members, of which a client that has a member id cannot be one. */
@@ -116,39 +115,35 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, Caller caller) {
-        return access.useNamed(
-                caller,
-                request.groupId(),
-                groups -> findMixed(groups, request.groupId())
-                        .<CompletionStage<SyncGroupResponse>>map(
-                                group -> CompletableFuture.completedFuture(mixed.sync(group, request)))
-                        .orElseGet(() -> require(groups, request.groupId(), KafkaError.UNKNOWN_MEMBER_ID)
-                                .sync(request)));
+        Groups groups = access.requireNamed(caller, request.groupId());
+        return findMixed(groups, request.groupId())
+                .<CompletionStage<SyncGroupResponse>>map(
+                        group -> CompletableFuture.completedFuture(mixed.sync(group, request)))
+                .orElseGet(() -> require(groups, request.groupId(), KafkaError.UNKNOWN_MEMBER_ID)
+                        .sync(request));
     }
 
     private HeartbeatResponse heartbeat(HeartbeatRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            findMixed(groups, request.groupId())
-                    .ifPresentOrElse(
-                            group -> mixed.heartbeat(group, request),
-                            () -> require(groups, request.groupId(), KafkaError.UNKNOWN_MEMBER_ID)
-                                    .heartbeat(request));
-            return new HeartbeatResponseBuilder().build();
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        findMixed(groups, request.groupId())
+                .ifPresentOrElse(
+                        group -> mixed.heartbeat(group, request),
+                        () -> require(groups, request.groupId(), KafkaError.UNKNOWN_MEMBER_ID)
+                                .heartbeat(request));
+        return new HeartbeatResponseBuilder().build();
     }
 
     private LeaveGroupResponse leave(LeaveGroupRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            if (caller.version() < FIRST_WITH_MANY_LEAVING) {
-                leave(groups, request.groupId(), request.memberId(), null);
-                return new LeaveGroupResponseBuilder().build();
-            }
-            return new LeaveGroupResponseBuilder()
-                    .members(request.members().stream()
-                            .map(member -> leave(groups, request.groupId(), member))
-                            .toList())
-                    .build();
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        if (caller.version() < FIRST_WITH_MANY_LEAVING) {
+            leave(groups, request.groupId(), request.memberId(), null);
+            return new LeaveGroupResponseBuilder().build();
+        }
+        return new LeaveGroupResponseBuilder()
+                .members(request.members().stream()
+                        .map(member -> leave(groups, request.groupId(), member))
+                        .toList())
+                .build();
     }
 
     private static MemberResponse leave(Groups groups, String groupId, MemberIdentity member) {

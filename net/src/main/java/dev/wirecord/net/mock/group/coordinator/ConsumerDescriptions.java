@@ -15,6 +15,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Operations;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.ConsumerGroup;
 import dev.wirecord.net.mock.group.consumer.ConsumerMemberView;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
@@ -53,24 +54,21 @@ final class ConsumerDescriptions implements Handlers {
         ConsumerGroupDescribeResponse_DescribedGroupBuilder result =
                 new ConsumerGroupDescribeResponse_DescribedGroupBuilder().groupId(groupId);
         try {
-            return access.useNamed(
-                    caller,
-                    groupId,
-                    groups -> groups.find(groupId)
-                            .filter(ConsumerGroup.class::isInstance)
-                            .map(ConsumerGroup.class::cast)
-                            .map(group -> result.groupState(group.state())
-                                    .groupEpoch(group.epoch())
-                                    .assignmentEpoch(group.targetEpoch())
-                                    .assignorName(group.assignor())
-                                    .members(group.members().stream()
-                                            .map(this::describe)
-                                            .toList())
-                                    .authorizedOperations(operations)
-                                    .build())
-                            .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
-                                    .errorMessage("There is no consumer group \"" + groupId + "\".")
-                                    .build()));
+            Groups groups = access.requireNamed(caller, groupId);
+            return groups.find(groupId)
+                    .filter(ConsumerGroup.class::isInstance)
+                    .map(ConsumerGroup.class::cast)
+                    .map(group -> result.groupState(group.state())
+                            .groupEpoch(group.epoch())
+                            .assignmentEpoch(group.targetEpoch())
+                            .assignorName(group.assignor())
+                            .members(
+                                    group.members().stream().map(this::describe).toList())
+                            .authorizedOperations(operations)
+                            .build())
+                    .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
+                            .errorMessage("There is no consumer group \"" + groupId + "\".")
+                            .build());
         } catch (Refusal e) {
             return result.errorCode(e.error().code()).build();
         }

@@ -51,8 +51,8 @@ final class ConsumerProtocol implements Handlers {
     private ConsumerGroupHeartbeatResponse answer(ConsumerGroupHeartbeatRequest request, Caller caller) {
         try {
             HeartbeatCheck.require(request, caller.version());
-            return access.use(
-                    caller, request.groupId(), groups -> find(groups, request).heartbeat(request, caller));
+            Groups groups = access.require(caller, request.groupId());
+            return find(groups, request).heartbeat(request, caller);
         } catch (Refusal e) {
             return new ConsumerGroupHeartbeatResponseBuilder()
                     .errorCode(e.error().code())

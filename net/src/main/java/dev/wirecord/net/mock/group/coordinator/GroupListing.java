@@ -14,6 +14,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Group;
+import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
 
 /** Tells administrators which groups there are, and deletes them. */
@@ -64,16 +65,15 @@ final class GroupListing implements Handlers {
         DeleteGroupsResponse_DeletableGroupResultBuilder result =
                 new DeleteGroupsResponse_DeletableGroupResultBuilder().groupId(groupId);
         try {
-            return access.use(caller, groupId, groups -> {
-                Group group = groups.find(groupId)
-                        .orElseThrow(() ->
-                                new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + groupId + "\"."));
-                if (!group.isEmpty()) {
-                    throw new Refusal(KafkaError.NON_EMPTY_GROUP, "\"" + groupId + "\" has members.");
-                }
-                groups.delete(groupId);
-                return result.build();
-            });
+            Groups groups = access.require(caller, groupId);
+            Group group = groups.find(groupId)
+                    .orElseThrow(
+                            () -> new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + groupId + "\"."));
+            if (!group.isEmpty()) {
+                throw new Refusal(KafkaError.NON_EMPTY_GROUP, "\"" + groupId + "\" has members.");
+            }
+            groups.delete(groupId);
+            return result.build();
         } catch (Refusal e) {
             return result.errorCode(e.error().code()).build();
         }

@@ -6,6 +6,7 @@ import dev.wirecord.kafka.OffsetCommitResponse;
 import dev.wirecord.kafka.OffsetCommitResponseBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.group.Groups;
 
 /** Takes the offsets that clients commit. */
 final class OffsetCommits implements Handlers {
@@ -33,11 +34,9 @@ final class OffsetCommits implements Handlers {
                 false,
                 version >= FIRST_WITH_TOPIC_IDS,
                 version >= FIRST_WITH_UNKNOWN_GROUPS ? KafkaError.GROUP_ID_NOT_FOUND : KafkaError.ILLEGAL_GENERATION);
-        return access.use(
-                caller,
-                request.groupId(),
-                groups -> new OffsetCommitResponseBuilder()
-                        .topics(store.commit(groups, request, terms, groups.offsets(request.groupId())::commit))
-                        .build());
+        Groups groups = access.require(caller, request.groupId());
+        return new OffsetCommitResponseBuilder()
+                .topics(store.commit(groups, request, terms, groups.offsets(request.groupId())::commit))
+                .build();
     }
 }

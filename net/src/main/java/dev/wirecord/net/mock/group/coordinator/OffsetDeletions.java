@@ -13,6 +13,7 @@ import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.GroupOffsets;
+import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.topic.Topics;
 
@@ -33,18 +34,17 @@ final class OffsetDeletions implements Handlers {
     }
 
     private OffsetDeleteResponse delete(OffsetDeleteRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            Group group = groups.find(request.groupId())
-                    .orElseThrow(() -> new Refusal(
-                            KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + request.groupId() + "\"."));
-            group.admitOffsetDeletion();
-            GroupOffsets offsets = groups.offsets(request.groupId());
-            return new OffsetDeleteResponseBuilder()
-                    .topics(request.topics().stream()
-                            .map(topic -> delete(topic, group, offsets))
-                            .toList())
-                    .build();
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        Group group = groups.find(request.groupId())
+                .orElseThrow(() ->
+                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + request.groupId() + "\"."));
+        group.admitOffsetDeletion();
+        GroupOffsets offsets = groups.offsets(request.groupId());
+        return new OffsetDeleteResponseBuilder()
+                .topics(request.topics().stream()
+                        .map(topic -> delete(topic, group, offsets))
+                        .toList())
+                .build();
     }
 
     private OffsetDeleteResponseTopic delete(OffsetDeleteRequestTopic asked, Group group, GroupOffsets offsets) {

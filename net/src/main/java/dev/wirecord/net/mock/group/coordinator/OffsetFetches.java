@@ -23,6 +23,7 @@ import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.CommittedOffset;
 import dev.wirecord.net.mock.group.GroupOffsets;
+import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.Identity;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.topic.Topic;
@@ -117,17 +118,14 @@ final class OffsetFetches implements Handlers {
     private List<OffsetFetchResponseTopics> fetch(
             OffsetFetchRequestGroup asked, boolean requiresStable, Caller caller) {
         String memberId = asked.memberId() == null ? "" : asked.memberId();
-        return access.use(caller, asked.groupId(), groups -> {
-            groups.find(asked.groupId())
-                    .ifPresent(group -> group.admitFetch(new Identity(memberId, null, asked.memberEpoch())));
-            Reading reading = new Reading(
-                    groups.offsets(asked.groupId()), caller.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
-            return asked.topics() == null
-                    ? all(reading)
-                    : asked.topics().stream()
-                            .map(topic -> fetch(topic, reading))
-                            .toList();
-        });
+        Groups groups = access.require(caller, asked.groupId());
+        groups.find(asked.groupId())
+                .ifPresent(group -> group.admitFetch(new Identity(memberId, null, asked.memberEpoch())));
+        Reading reading =
+                new Reading(groups.offsets(asked.groupId()), caller.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
+        return asked.topics() == null
+                ? all(reading)
+                : asked.topics().stream().map(topic -> fetch(topic, reading)).toList();
     }
 
     private List<OffsetFetchResponseTopics> all(Reading reading) {

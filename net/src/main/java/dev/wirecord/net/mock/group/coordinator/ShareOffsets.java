@@ -26,6 +26,7 @@ import dev.wirecord.kafka.DescribeShareGroupOffsetsResponse_DescribeShareGroupOf
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.ShareGroup;
 import dev.wirecord.net.mock.topic.Topic;
@@ -68,11 +69,10 @@ final class ShareOffsets implements Handlers {
                 new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseGroupBuilder()
                         .groupId(asked.groupId());
         try {
-            return access.useNamed(caller, asked.groupId(), groups -> {
-                ShareGroup group = shares.find(asked.groupId());
-                return result.topics(asked.topics() == null ? all(group) : some(group, asked))
-                        .build();
-            });
+            access.requireNamed(caller, asked.groupId());
+            ShareGroup group = shares.find(asked.groupId());
+            return result.topics(asked.topics() == null ? all(group) : some(group, asked))
+                    .build();
         } catch (Refusal e) {
             return result.errorCode(e.error().code())
                     .errorMessage(e.getMessage())
@@ -143,16 +143,15 @@ final class ShareOffsets implements Handlers {
     }
 
     private AlterShareGroupOffsetsResponse alter(AlterShareGroupOffsetsRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            ShareGroup group = groups.find(request.groupId()).isEmpty()
-                    ? shares.create(request.groupId())
-                    : requireEmpty(request.groupId());
-            return new AlterShareGroupOffsetsResponseBuilder()
-                    .responses(request.topics().stream()
-                            .map(topic -> alter(group, topic))
-                            .toList())
-                    .build();
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        ShareGroup group = groups.find(request.groupId()).isEmpty()
+                ? shares.create(request.groupId())
+                : requireEmpty(request.groupId());
+        return new AlterShareGroupOffsetsResponseBuilder()
+                .responses(request.topics().stream()
+                        .map(topic -> alter(group, topic))
+                        .toList())
+                .build();
     }
 
     private ShareGroup requireEmpty(String groupId) {
@@ -189,14 +188,13 @@ final class ShareOffsets implements Handlers {
     }
 
     private DeleteShareGroupOffsetsResponse delete(DeleteShareGroupOffsetsRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            ShareGroup group = requireEmpty(request.groupId());
-            return new DeleteShareGroupOffsetsResponseBuilder()
-                    .responses(request.topics().stream()
-                            .map(topic -> delete(group, topic.topicName()))
-                            .toList())
-                    .build();
-        });
+        access.requireNamed(caller, request.groupId());
+        ShareGroup group = requireEmpty(request.groupId());
+        return new DeleteShareGroupOffsetsResponseBuilder()
+                .responses(request.topics().stream()
+                        .map(topic -> delete(group, topic.topicName()))
+                        .toList())
+                .build();
     }
 
     private DeleteShareGroupOffsetsResponseTopic delete(ShareGroup group, String name) {

@@ -36,8 +36,8 @@ final class ShareProtocol implements Handlers {
                     || (request.memberEpoch() == 0 && request.subscribedTopicNames() == null)) {
                 throw new Refusal(KafkaError.INVALID_REQUEST, "The heartbeat lacks something.");
             }
-            return access.use(
-                    caller, request.groupId(), groups -> find(groups, request).heartbeat(request, caller));
+            Groups groups = access.require(caller, request.groupId());
+            return find(groups, request).heartbeat(request, caller);
         } catch (Refusal e) {
             return new ShareGroupHeartbeatResponseBuilder()
                     .errorCode(e.error().code())

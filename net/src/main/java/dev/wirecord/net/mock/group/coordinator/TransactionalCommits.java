@@ -49,22 +49,21 @@ final class TransactionalCommits implements Handlers {
     }
 
     private TxnOffsetCommitResponse commit(TxnOffsetCommitRequest request, Caller caller) {
-        return access.useNamed(caller, request.groupId(), groups -> {
-            KafkaError error = transactions.admit(
-                    request.transactionalId(),
-                    request.producerId(),
-                    request.producerEpoch(),
-                    request.groupId(),
-                    caller.version() >= FIRST_THAT_ADDS_GROUPS);
-            if (error != KafkaError.NONE) {
-                throw new Refusal(error, "The producer has no such transaction.");
-            }
-            return new TxnOffsetCommitResponseBuilder()
-                    .topics(commit(groups, request, caller.version()).stream()
-                            .map(TransactionalCommits::response)
-                            .toList())
-                    .build();
-        });
+        Groups groups = access.requireNamed(caller, request.groupId());
+        KafkaError error = transactions.admit(
+                request.transactionalId(),
+                request.producerId(),
+                request.producerEpoch(),
+                request.groupId(),
+                caller.version() >= FIRST_THAT_ADDS_GROUPS);
+        if (error != KafkaError.NONE) {
+            throw new Refusal(error, "The producer has no such transaction.");
+        }
+        return new TxnOffsetCommitResponseBuilder()
+                .topics(commit(groups, request, caller.version()).stream()
+                        .map(TransactionalCommits::response)
+                        .toList())
+                .build();
     }
 
     private List<OffsetCommitResponseTopic> commit(Groups groups, TxnOffsetCommitRequest request, int version) {
