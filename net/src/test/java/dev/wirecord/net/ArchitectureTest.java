@@ -56,6 +56,41 @@ class ArchitectureTest {
     }
 
     @Test
+    void theMockHasOneLockAndNeverWaits() throws IOException {
+        assertEquals(Set.of("ClusterLock.java"), mockFilesWith("\\bsynchronized"));
+        assertEquals(
+                Set.of(),
+                mockFilesWith(
+                        "\\bvolatile\\b|concurrent\\.(locks|atomic|Concurrent|CopyOnWrite|\\w*Blocking|Synchronous|Semaphore|CountDownLatch|CyclicBarrier|Phaser)"));
+        assertEquals(Set.of(), mockFilesWith("\\b(wait|sleep)\\(|\\.join\\(\\)"));
+    }
+
+    @Test
+    void onlyTheClockRunsClusterCodeOnItsOwnThread() throws IOException {
+        assertEquals(
+                Set.of("Clock.java"),
+                mockFilesWith(
+                        "new Thread|Executors|java\\.util\\.Timer|(Async|orTimeout|OnTimeout|parallel|parallelStream)\\("));
+    }
+
+    /** Returns the names of the mock's source files that contain a pattern. */
+    private static Set<String> mockFilesWith(String regex) throws IOException {
+        Path net = SOURCES.resolve("dev/wirecord/net");
+        Pattern pattern = Pattern.compile(regex);
+        Set<String> names = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(net)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String name = file.getFileName().toString();
+                boolean isMock = file.startsWith(net.resolve("mock")) || name.matches("(Mock|Broker).*");
+                if (isMock && pattern.matcher(Files.readString(file)).find()) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
+    }
+
+    @Test
     void behavioursKnowNeitherSocketsNorRules() throws IOException {
         arrows().forEach((owner, imports) -> {
             if (owner.startsWith("dev.wirecord.net.mock")) {
