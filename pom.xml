@@ -33,6 +33,7 @@
     <module>src/properties</module>
     <module>src/jmh</module>
     <module>src/it</module>
+    <module>src/it/net</module>
   </modules>
 
   <properties>

@@ -21,6 +21,7 @@
     <skipTests>${maven.test.skip}</skipTests>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <it.directory>${project.basedir}</it.directory>
   </properties>
 
   <dependencies>
@@ -39,10 +40,6 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-catalog</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.wirecord</groupId>
-      <artifactId>wirecord-net</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -70,11 +67,16 @@
         <configuration>
           <skipInstallation>${skipTests}</skipInstallation>
           <skipInvocation>${skipTests}</skipInvocation>
-          <projectsDirectory>projects</projectsDirectory>
-          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+          <projectsDirectory>${it.directory}/projects</projectsDirectory>
+          <!-- The module in net/ builds these. -->
+          <pomExcludes>
+            <pomExclude>gateway/pom.xml</pomExclude>
+            <pomExclude>net/pom.xml</pomExclude>
+          </pomExcludes>
+          <cloneProjectsTo>${it.directory}/target/it</cloneProjectsTo>
           <!-- A repository of their own, which takes what it can from the one of this build. -->
-          <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
-          <settingsFile>settings.xml</settingsFile>
+          <localRepositoryPath>${it.directory}/target/local-repo</localRepositoryPath>
+          <settingsFile>${it.directory}/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <extraArtifacts>
             <extraArtifact>org.codehaus.mojo:exec-maven-plugin:${exec-plugin.version}:jar</extraArtifact>

@@ -1,0 +1,44 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.wirecord</groupId>
+    <artifactId>wirecord-it</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>wirecord-it-net</artifactId>
+  <packaging>pom</packaging>
+  <name>Wirecord newcomers with net</name>
+  <description>The projects that need wirecord-net. A separate module, so that the others build while the tests of net wait for brokers.</description>
+
+  <properties>
+    <it.directory>${project.basedir}/..</it.directory>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-net</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <configuration>
+          <cloneProjectsTo>${it.directory}/target/it-net</cloneProjectsTo>
+          <pomExcludes combine.self="override"/>
+          <pomIncludes>
+            <pomInclude>gateway/pom.xml</pomInclude>
+            <pomInclude>net/pom.xml</pomInclude>
+          </pomIncludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
