@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -240,6 +241,7 @@ class MockAgreesTest {
     }
 
     @Test
+    @SuppressWarnings("try") // closes the consumer early
     void aConsumerWaitsForRecords() throws Exception {
         TopicPartition partition = new TopicPartition("waiting", 0);
         clusters.see(servers -> {
@@ -255,6 +257,8 @@ class MockAgreesTest {
                 Future<RecordMetadata> unused = producer.send(new ProducerRecord<>("waiting", 0, 1L, "key", "value"));
                 Await.records(consumer, 1).forEach(record -> seen.add(describe(record)));
                 seen.add(System.nanoTime() - start < Duration.ofSeconds(7).toNanos() ? "at once" : "late");
+                // Closing a consumer waits for its pending fetch.
+                consumer.close(CloseOptions.timeout(Duration.ZERO));
                 return seen;
             }
         });

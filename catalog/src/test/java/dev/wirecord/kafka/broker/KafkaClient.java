@@ -50,6 +50,9 @@ final class KafkaClient {
                 bootstrapServers,
                 "isolation.level",
                 isolationLevel,
+                // Closing a consumer waits for its pending fetch.
+                "fetch.max.wait.ms",
+                50,
                 "check.crcs",
                 true,
                 "enable.auto.commit",

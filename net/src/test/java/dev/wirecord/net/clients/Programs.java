@@ -187,6 +187,8 @@ public final class Programs {
     private static KafkaConsumer<String, String> consumer(String cluster, Map<String, Object> more) {
         Map<String, Object> settings = settings(cluster, more);
         settings.put("auto.offset.reset", "earliest");
+        // Closing a consumer waits for its pending fetch.
+        settings.put("fetch.max.wait.ms", 50);
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
