@@ -71,9 +71,9 @@ class ProxyInTroubleTest {
         proxy.on(ProduceRequest.class).onCall(2).disconnect(moment);
         try (KafkaProducer<String, String> producer = producer("0")) {
             producer.send(new ProducerRecord<>("orders", 0, null, "first")).get();
-            double closedBefore = closedConnections(producer);
+            double closedBefore = metric(producer, "connection-close-total");
             producer.send(new ProducerRecord<>("orders", 0, null, "second")).get();
-            Await.until("the producer to notice", () -> closedConnections(producer) > closedBefore);
+            Await.until("the producer to notice", () -> metric(producer, "connection-close-total") > closedBefore);
             producer.send(new ProducerRecord<>("orders", 0, null, "third")).get();
         }
         assertTrue(
@@ -91,9 +91,10 @@ class ProxyInTroubleTest {
         assertTrue(proxy.exchanges().await(() -> records() == 3 - lost, LIMIT), records() + " records");
     }
 
-    private static double closedConnections(KafkaProducer<?, ?> producer) {
+    private static double metric(KafkaProducer<?, ?> producer, String name) {
         return producer.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("connection-close-total"))
+                .filter(metric -> metric.metricName().group().equals("producer-metrics"))
+                .filter(metric -> metric.metricName().name().equals(name))
                 .mapToDouble(metric -> (Double) metric.metricValue())
                 .sum();
     }
@@ -112,7 +113,8 @@ class ProxyInTroubleTest {
             List<Future<RecordMetadata>> sent = new ArrayList<>();
             for (String value : List.of("held up", "broken", "later", "last")) {
                 sent.add(producer.send(new ProducerRecord<>("orders", 0, null, value)));
-                Thread.sleep(50); // for a request of its own
+                // Otherwise the next record could join this batch.
+                Await.until("the request", () -> metric(producer, "record-send-total") > sent.size());
             }
             for (Future<RecordMetadata> each : sent) {
                 each.get();
