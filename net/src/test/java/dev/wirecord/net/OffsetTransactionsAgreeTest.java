@@ -99,6 +99,10 @@ class OffsetTransactionsAgreeTest {
         clusters.see(servers -> {
             VersionedCalls calls = new VersionedCalls(servers);
             UUID id = calls.topic("no-transaction");
+            // A broker starts its transaction coordinator on first use, and until then returns another error.
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+                admin.fenceProducers(List.of("starts-coordinator")).all().get();
+            }
             List<String> seen = new ArrayList<>();
             for (String group : List.of("refusing", "")) {
                 seen.addAll(calls.askAll(version -> new TxnOffsetCommitRequestBuilder()
