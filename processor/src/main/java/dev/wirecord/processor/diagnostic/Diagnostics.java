@@ -23,7 +23,7 @@ public final class Diagnostics {
      * @param problem which it is
      * @param facts what its sentences want to know
      */
-    public void report(SourceAnchor anchor, Problem problem, Object... facts) {
+    public void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
         // What a schema has is meant, and these two are still worth a note.
         boolean isSaid = problem.kind() == Kind.ERROR
                 || problem == Problem.SCHEMA_ENTITY_TYPE

@@ -1,6 +1,5 @@
 package dev.wirecord.processor.diagnostic;
 
-import java.util.Locale;
 import javax.tools.Diagnostic.Kind;
 
 /**
@@ -10,7 +9,7 @@ import javax.tools.Diagnostic.Kind;
  * <p>Most are errors, and nothing is generated for the record. A warning is about what Kafka allows and nearly always is
  * a slip, and a note about what may be one; {@code @SuppressWarnings("wirecord")} says that it is meant.
  */
-public enum Problem {
+public enum Problem implements ProblemType {
     NOT_A_RECORD("%s is %s, and a %s must be a record. Declare it `record %1$s(...)`."),
     RECORD_OUT_OF_REACH("%s is %s, and generated code cannot use it. %s."),
     TOO_MANY_FIELDS(
@@ -96,20 +95,6 @@ public enum Problem {
             "%s keeps what no field knows, and @KafkaField says nothing about that. Remove @KafkaField."),
     STRAY_FIELD("@KafkaField works only on components of records, and %s is a %s. Move it to a component."),
 
-    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
-    LOCK_MESSAGE_GONE(
-            "%s is locked, and there is no such record. Put it back, or edit its block in %s: write the record's new name, or take the block out."),
-    LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
-    LOCK_FIELD_NEW(
-            "%s is new, and versions %s are locked without it. Write `versions = \"%s\"`, and raise the message to \"%s\"."),
-    LOCK_FIELD_MOVED(
-            "%s has another position in versions %s, which are locked. Move it back; new fields can go anywhere."),
-    LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s."),
-    LOCK_UNREADABLE("Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file."),
-    LOCK_TWICE("Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that was released."),
-    LOCK_ENCODING("Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file."),
-    LOCK_FILE("The wire lock %s cannot be %s: %s. Name a file in `-Awirecord.lock=<file>`."),
-
     SCHEMA_FOLDER_UNNAMED("No folder of schemas is named. Pass the processor option `-Awirecord.schemas=<folder>`."),
     SCHEMA_FOLDER_MISSING("The folder %s does not exist, and schemas are read from it. Create it, or name another."),
     SCHEMA_RESOURCE_MISSING("%s is not on the class path. Add what contains it, or name another resource."),
@@ -149,23 +134,13 @@ public enum Problem {
         this.sentences = sentences;
     }
 
-    /** How the compiler takes it: an error, a warning, or a note, which fails no build. */
-    Kind kind() {
+    @Override
+    public Kind kind() {
         return kind;
     }
 
-    /** The id as it is printed: the constant's name in camel case. */
-    public String id() {
-        StringBuilder id = new StringBuilder();
-        for (String word : name().split("_")) {
-            id.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
-        }
-        return id.toString();
-    }
-
-    /** The whole text, in the words of schemas where the place is in one. */
-    String text(String place, Object... facts) {
-        String text = String.format(Locale.ROOT, sentences, facts);
-        return "[" + id() + "] " + (place.isEmpty() ? text : place + ": " + SchemaWords.of(text));
+    @Override
+    public String template() {
+        return sentences;
     }
 }

@@ -2,7 +2,7 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
 
@@ -41,6 +41,6 @@ final class LockCheck {
 
     private static void changed(
             String what, Object locked, Object now, String remedy, SourceAnchor anchor, Diagnostics diagnostics) {
-        diagnostics.report(anchor, Problem.LOCK_MESSAGE_CHANGED, what, locked, now, remedy);
+        diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_CHANGED, what, locked, now, remedy);
     }
 }

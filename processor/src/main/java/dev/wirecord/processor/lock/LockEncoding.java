@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -27,7 +27,7 @@ final class LockEncoding {
         String text = out.flip().toString();
         if (result.isError()) {
             int line = (int) (text + "|").lines().count();
-            throw new LockFault(Problem.LOCK_ENCODING, line, String.valueOf(in.position() + 1));
+            throw new LockFault(LockProblem.LOCK_ENCODING, line, String.valueOf(in.position() + 1));
         }
         return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
     }

@@ -1,13 +1,13 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 
 /** What keeps a lock from being read. */
 final class LockFault extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final Problem problem;
+    private final LockProblem problem;
     private final int line;
     private final String what;
 
@@ -17,14 +17,14 @@ final class LockFault extends Exception {
      * @param problem its sentences, which want to know the file, the line and what is there
      * @param line the number of the line, from 1
      */
-    LockFault(Problem problem, int line, String what) {
+    LockFault(LockProblem problem, int line, String what) {
         super(what);
         this.problem = problem;
         this.line = line;
         this.what = what;
     }
 
-    Problem problem() {
+    LockProblem problem() {
         return problem;
     }
 

@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class LockText {
                 int start = parser.next;
                 LockedMessage message = parser.message(line);
                 if (messages.put(message.record(), message) != null) {
-                    throw new LockFault(Problem.LOCK_TWICE, start + 1, message.record());
+                    throw new LockFault(LockProblem.LOCK_TWICE, start + 1, message.record());
                 }
             }
         }
@@ -88,7 +88,7 @@ final class LockText {
                 throw unreadable();
             }
             if (!names.add(parts.group(2))) {
-                throw new LockFault(Problem.LOCK_TWICE, next + 1, parts.group(2));
+                throw new LockFault(LockProblem.LOCK_TWICE, next + 1, parts.group(2));
             }
             fields.add(field(parts, indent));
         }
@@ -134,7 +134,7 @@ final class LockText {
     private LockFault unreadable() {
         // A control character would act on the terminal that prints the line.
         String line = lines.get(next).strip().replaceAll("\\p{Cntrl}", "\ufffd");
-        return new LockFault(Problem.LOCK_UNREADABLE, next + 1, line);
+        return new LockFault(LockProblem.LOCK_UNREADABLE, next + 1, line);
     }
 
     /** The text of a lock; {@link #parse} reads it back. */

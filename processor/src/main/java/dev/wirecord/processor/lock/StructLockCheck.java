@@ -3,7 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class StructLockCheck {
         }
         for (FieldPair pair : FieldOrder.moved(pairs, before)) {
             String name = pair.declaration().component();
-            diagnostics.report(pair.declaration().anchor(), Problem.LOCK_FIELD_MOVED, name, message);
+            diagnostics.report(pair.declaration().anchor(), LockProblem.LOCK_FIELD_MOVED, name, message);
         }
     }
 
@@ -59,7 +59,7 @@ final class StructLockCheck {
                 ? "a tagged field stays for good"
                 : "to retire it, write `versions = \"" + closed(field.versions()) + "\"`, and raise the message to \""
                         + raised() + "\"";
-        diagnostics.report(struct.anchor(), Problem.LOCK_FIELD_GONE, LockText.line(field), message, remedy);
+        diagnostics.report(struct.anchor(), LockProblem.LOCK_FIELD_GONE, LockText.line(field), message, remedy);
     }
 
     /** A tagged field may come at any time: readers that do not know its tag skip it (KIP-482). */
@@ -68,7 +68,7 @@ final class StructLockCheck {
         if (!field.positional().isNone()) {
             diagnostics.report(
                     pair.declaration().versions().anchor(),
-                    Problem.LOCK_FIELD_NEW,
+                    LockProblem.LOCK_FIELD_NEW,
                     pair.declaration().component(),
                     message,
                     next(),
@@ -126,7 +126,7 @@ final class StructLockCheck {
             FieldDeclaration field, String what, Object locked, Object now, SourceAnchor anchor, String remedy) {
         if (!locked.equals(now)) {
             diagnostics.report(
-                    anchor, Problem.LOCK_FIELD_CHANGED, what, field.component(), locked, message, now, remedy);
+                    anchor, LockProblem.LOCK_FIELD_CHANGED, what, field.component(), locked, message, now, remedy);
         }
     }
 

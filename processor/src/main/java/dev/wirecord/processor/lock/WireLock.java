@@ -2,7 +2,7 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.MessageSchema;
@@ -79,7 +79,7 @@ public final class WireLock {
     public Diagnostics finish(Predicate<String> isGone, boolean isBroken) {
         locked.keySet().stream()
                 .filter(record -> !messages.containsKey(record) && isGone.test(record))
-                .forEach(record -> diagnostics.report(anchor, Problem.LOCK_MESSAGE_GONE, record, name()));
+                .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_GONE, record, name()));
         if (!isBroken && diagnostics.isClean()) {
             write();
         }
@@ -96,7 +96,7 @@ public final class WireLock {
             Files.writeString(Path.of(file), LockText.print(all.values()));
         } catch (IOException e) {
             diagnostics.report(
-                    anchor, Problem.LOCK_FILE, file, "written", e.getClass().getSimpleName());
+                    anchor, LockProblem.LOCK_FILE, file, "written", e.getClass().getSimpleName());
         }
     }
 
@@ -112,7 +112,7 @@ public final class WireLock {
             diagnostics.report(anchor, e.problem(), name(), e.line(), e.what());
         } catch (IOException | InvalidPathException e) {
             diagnostics.report(
-                    anchor, Problem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
+                    anchor, LockProblem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
         }
         return new TreeMap<>();
     }

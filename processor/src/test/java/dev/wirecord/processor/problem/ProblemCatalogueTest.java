@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.ProblemType;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -18,8 +18,10 @@ class ProblemCatalogueTest {
     @Test
     void everyProblemHasAFolderAndEveryFolderAProblem() {
         TreeSet<String> ids = new TreeSet<>();
-        for (Problem problem : Problem.values()) {
-            ids.add(problem.id());
+        for (Class<?> subject : ProblemType.class.getPermittedSubclasses()) {
+            for (Object problem : subject.getEnumConstants()) {
+                ids.add(((ProblemType) problem).id());
+            }
         }
         TreeSet<String> folders = new TreeSet<>();
         ProblemFolder.all().forEach(folder -> folders.add(folder.id()));

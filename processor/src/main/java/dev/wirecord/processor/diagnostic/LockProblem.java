@@ -1,0 +1,29 @@
+package dev.wirecord.processor.diagnostic;
+
+/** The errors of the wire lock. */
+public enum LockProblem implements ProblemType {
+    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
+    LOCK_MESSAGE_GONE(
+            "%s is locked, and there is no such record. Put it back, or edit its block in %s: write the record's new name, or take the block out."),
+    LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
+    LOCK_FIELD_NEW(
+            "%s is new, and versions %s are locked without it. Write `versions = \"%s\"`, and raise the message to \"%s\"."),
+    LOCK_FIELD_MOVED(
+            "%s has another position in versions %s, which are locked. Move it back; new fields can go anywhere."),
+    LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s."),
+    LOCK_UNREADABLE("Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file."),
+    LOCK_TWICE("Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that was released."),
+    LOCK_ENCODING("Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file."),
+    LOCK_FILE("The wire lock %s cannot be %s: %s. Name a file in `-Awirecord.lock=<file>`.");
+
+    private final String template;
+
+    LockProblem(String template) {
+        this.template = template;
+    }
+
+    @Override
+    public String template() {
+        return template;
+    }
+}
