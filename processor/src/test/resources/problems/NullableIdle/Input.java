@@ -15,11 +15,11 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @Nullable String name,
-            //               ^ note [NullableIdle] name is never null in any version, and its type says that it may be. Remove `@Nullable`, or write `nullable = "0+"`.
+            //               ^ note [NullableIdle] name is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
             @KafkaField(versions = "2+") byte @Nullable [] raw,
-            //                                             ^ note [NullableIdle] raw is never null in any version, and its type says that it may be. Remove `@Nullable`, or write `nullable = "2+"`.
+            //                                             ^ note [NullableIdle] raw is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "2+"` only if the field is unreleased.
             @KafkaField(versions = "1+") @Nullable List<Entry> entries,
-            //                                                 ^ note [NullableIdle] entries is never null in any version, and its type says that it may be. Remove `@Nullable`, or write `nullable = "1+"`.
+            //                                                 ^ note [NullableIdle] entries is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "1+"` only if the field is unreleased.
             @Nullable TaggedFields others,
             //                     ^ note [NullableIdle] others is never null in any version, and its type says that it may be. Remove `@Nullable`.
             @SuppressWarnings("wirecord") @Nullable String meant,

@@ -17,10 +17,10 @@ class Input {
     static class Second {
 
         record Entry(int id) {}
-     // ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Second.Entry are both named Entry in this message, capitals aside. Write `@KafkaStruct(name = ...)` on one of them.
+     // ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Second.Entry are both named Entry in this message, capitals aside. Write `@KafkaStruct(name = ...)` on org.example.Input.Second.Entry.
     }
 
     @KafkaStruct(name = "Entry")
-    //                  ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Named are both named Entry in this message, capitals aside. Write `@KafkaStruct(name = ...)` on one of them.
+    //                  ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Named are both named Entry in this message, capitals aside. Write `@KafkaStruct(name = ...)` on org.example.Input.Named.
     record Named(int id) {}
 }

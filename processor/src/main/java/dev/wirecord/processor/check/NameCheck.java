@@ -33,9 +33,24 @@ final class NameCheck implements MessageCheck {
             }
             if (other != null && !isTwiceDescribed(struct, other)) {
                 diagnostics.report(
-                        struct.name().anchor(), Problem.STRUCT_NAME_TAKEN, other.className(), struct.className(), name);
+                        struct.name().anchor(),
+                        Problem.STRUCT_NAME_TAKEN,
+                        other.className(),
+                        struct.className(),
+                        name,
+                        renameAdvice(message, struct, other));
             }
         }
+    }
+
+    private static String renameAdvice(MessageDeclaration message, StructDeclaration one, StructDeclaration other) {
+        if (one.className().canonicalName().equalsIgnoreCase(other.className().canonicalName())
+                || one.element() == null) {
+            return "Rename one of them";
+        }
+        // @KafkaStruct does not rename a message.
+        StructDeclaration struct = one == message.body() ? other : one;
+        return "Write `@KafkaStruct(name = ...)` on " + struct.className();
     }
 
     /** Whether Kafka calls the class of the message otherwise, so that a struct may have its name. */

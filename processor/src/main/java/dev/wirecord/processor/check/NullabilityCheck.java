@@ -35,7 +35,9 @@ final class NullabilityCheck implements MessageCheck {
                     field.nullable().anchor(),
                     Problem.PRIMITIVE_NULLABLE,
                     field.component(),
-                    KafkaTypes.described(field));
+                    KafkaTypes.described(field),
+                    optionalAdvice(field));
+            return;
         }
         warnOfDisjoint(field, nullable, diagnostics);
         if (field.tag().value() >= 0) {
@@ -44,9 +46,21 @@ final class NullabilityCheck implements MessageCheck {
                     ? versions
                     : Ranges.read(field.tagged()).orElse(Versions.NONE);
             if (nullable.intersects(tagged) && !nullable.contains(tagged)) {
-                diagnostics.report(field.nullable().anchor(), Problem.TAGGED_NULLABILITY, field.component(), versions);
+                Versions widened = Versions.from(Math.min(nullable.lowest(), tagged.lowest()));
+                diagnostics.report(field.nullable().anchor(), Problem.TAGGED_NULLABILITY, field.component(), widened);
             }
         }
+    }
+
+    private static String optionalAdvice(FieldDeclaration field) {
+        String type = KafkaTypes.named(field);
+        if (type.matches("Optional(Int|Long|Double|<.*)")) {
+            return "";
+        }
+        String boxed = type.equals("int") ? "Integer" : Character.toUpperCase(type.charAt(0)) + type.substring(1);
+        boolean isSchema = !field.anchor().place().isEmpty();
+        return " To make an unreleased field optional, also "
+                + (isSchema ? "wrap it in a nullable struct." : "change its type to Optional<" + boxed + ">.");
     }
 
     private static void warnOfDisjoint(FieldDeclaration field, Versions nullable, Diagnostics diagnostics) {
@@ -61,7 +75,10 @@ final class NullabilityCheck implements MessageCheck {
         Versions nullable = Ranges.read(field.nullable()).orElse(Versions.NONE);
         if (!nullable.isNone() && KafkaTypes.canBeNull(field) && !field.type().saysNullable()) {
             String type = KafkaTypes.named(field);
-            String remedy = type.endsWith("[]") ? type.replace("[]", " @Nullable []") : "@Nullable " + type;
+            // A type annotation goes before the simple name: Outer.@Nullable Inner.
+            String remedy = type.endsWith("[]")
+                    ? type.replace("[]", " @Nullable []")
+                    : type.replaceFirst("^([^<]*\\.)?", "$0@Nullable ");
             diagnostics.report(field.nullable().anchor(), Problem.NULLABLE_UNSAID, field.component(), nullable, remedy);
         }
     }
@@ -76,9 +93,13 @@ final class NullabilityCheck implements MessageCheck {
                     component.anchor(),
                     Problem.NULLABLE_IDLE,
                     component.component(),
-                    isField && KafkaTypes.canBeNull(component)
-                            ? ", or write `nullable = \"" + component.versions().value() + "\"`"
-                            : "");
+                    isField && KafkaTypes.canBeNull(component) ? nullableAdvice(component) : "");
         }
+    }
+
+    private static String nullableAdvice(FieldDeclaration field) {
+        // A tagged field has the same nullability in all its tagged versions.
+        String later = field.tag().written() ? "" : ", or start `nullable` in a new version";
+        return later + ". Write `nullable = \"" + field.versions().value() + "\"` only if the field is unreleased";
     }
 }

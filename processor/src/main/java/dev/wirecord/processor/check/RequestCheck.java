@@ -5,6 +5,7 @@ import dev.wirecord.processor.declaration.ResponseDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 
 /**
@@ -23,7 +24,8 @@ final class RequestCheck implements MessageCheck {
             diagnostics.report(name.anchor(), Problem.REQUEST_NAME, name.value(), name.value() + "Request");
         }
         String obstacle = obstacle(message);
-        if (obstacle != null) {
+        // ApiCheck reports a missing key, which no response could match.
+        if (obstacle != null && message.apiKey().value() != MessageSchema.NO_API_KEY) {
             diagnostics.report(
                     message.body().anchor(),
                     Problem.RESPONSE_TYPE,

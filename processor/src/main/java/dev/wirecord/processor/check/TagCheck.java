@@ -18,51 +18,63 @@ final class TagCheck implements MessageCheck {
 
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
-        Versions flexible = Ranges.read(message.flexible()).orElse(null);
         for (StructDeclaration struct : Structs.of(message)) {
             checkNumbers(struct, diagnostics);
-            for (FieldDeclaration field : struct.fields()) {
-                boolean isTagged = Ranges.read(field.tagged())
-                        .filter(each -> !each.isNone())
-                        .isPresent();
-                if (!field.tag().written() && isTagged) {
-                    String tagged = field.tagged().value();
-                    diagnostics.report(field.tagged().anchor(), Problem.TAG_MISSING, tagged, nextFree(struct));
-                }
-                if (field.tag().written() && flexible != null) {
-                    checkVersions(field, flexible, diagnostics);
-                }
+            for (FieldDeclaration field : tagged(struct)) {
+                Ranges.read(message.flexible())
+                        .ifPresent(flexible -> checkVersions(field, message, flexible, diagnostics));
             }
         }
     }
 
     private static void checkNumbers(StructDeclaration struct, Diagnostics diagnostics) {
         Map<Integer, FieldDeclaration> taken = new TreeMap<>();
-        for (FieldDeclaration field : tagged(struct)) {
+        long next = nextTag(struct);
+        for (FieldDeclaration field : struct.fields()) {
             int tag = field.tag().value();
-            if (tag < 0) {
-                diagnostics.report(field.tag().anchor(), Problem.TAG_NEGATIVE, tag, nextFree(struct));
-                continue;
-            }
-            FieldDeclaration other = taken.putIfAbsent(tag, field);
-            if (other != null) {
-                diagnostics.report(field.tag().anchor(), Problem.TAG_TAKEN, tag, other.component(), nextFree(struct));
+            if (!field.tag().written()) {
+                if (!Ranges.read(field.tagged()).orElse(Versions.NONE).isNone()) {
+                    diagnostics.report(
+                            field.tagged().anchor(),
+                            Problem.TAG_MISSING,
+                            field.tagged().value(),
+                            next++);
+                }
+            } else if (tag < 0) {
+                diagnostics.report(field.tag().anchor(), Problem.TAG_NEGATIVE, tag, next++);
+            } else {
+                FieldDeclaration other = taken.putIfAbsent(tag, field);
+                if (other != null) {
+                    diagnostics.report(field.tag().anchor(), Problem.TAG_TAKEN, tag, other.component(), next++);
+                }
             }
         }
-        checkGaps(taken, diagnostics);
+        checkGaps(struct, taken, diagnostics);
     }
 
-    /** Tags above a gap are told, each, where they would be if all moved down. */
-    private static void checkGaps(Map<Integer, FieldDeclaration> taken, Diagnostics diagnostics) {
+    /** Reports each tag above a gap, with the nearest gap below it. */
+    private static void checkGaps(
+            StructDeclaration struct, Map<Integer, FieldDeclaration> taken, Diagnostics diagnostics) {
         int expected = 0;
-        int unused = 0;
+        int previous = -1;
+        int gapStart = 0;
+        int gapEnd = 0;
         for (Map.Entry<Integer, FieldDeclaration> entry : taken.entrySet()) {
             int tag = entry.getKey();
-            if (tag > expected) {
-                String gap = gap(unused, tag - 1);
-                diagnostics.report(entry.getValue().tag().anchor(), Problem.TAG_GAP, tag, gap, expected);
+            if (tag > previous + 1) {
+                gapStart = previous + 1;
+                gapEnd = tag - 1;
             }
-            unused = tag > unused ? unused : tag + 1;
+            if (tag > expected) {
+                diagnostics.report(
+                        entry.getValue().tag().anchor(),
+                        Problem.TAG_GAP,
+                        tag,
+                        gap(gapStart, gapEnd),
+                        TagAdvice.retire(struct, gapStart),
+                        expected);
+            }
+            previous = tag;
             expected++;
         }
     }
@@ -79,18 +91,13 @@ final class TagCheck implements MessageCheck {
         return struct.fields().stream().filter(field -> field.tag().written()).toList();
     }
 
-    /** The lowest tag that no field has. */
-    private static int nextFree(StructDeclaration struct) {
-        List<Integer> tags =
-                tagged(struct).stream().map(field -> field.tag().value()).toList();
-        int free = 0;
-        while (tags.contains(free)) {
-            free++;
-        }
-        return free;
+    /** Returns the tag after the highest one. A gap is not free: stored data may still have a deleted field there. */
+    private static long nextTag(StructDeclaration struct) {
+        return tagged(struct).stream().mapToLong(field -> field.tag().value()).reduce(-1, Math::max) + 1;
     }
 
-    private static void checkVersions(FieldDeclaration field, Versions flexible, Diagnostics diagnostics) {
+    private static void checkVersions(
+            FieldDeclaration field, MessageDeclaration message, Versions flexible, Diagnostics diagnostics) {
         if (KafkaTypes.scalar(field) == ScalarType.RECORDS) {
             diagnostics.report(field.tag().anchor(), Problem.TAGGED_TYPE, field.component());
         }
@@ -101,46 +108,49 @@ final class TagCheck implements MessageCheck {
         if (versions == null || tagged == null) {
             return;
         }
-        String attribute = field.tagged().value() == null ? "versions" : "tagged";
         SourceAnchor anchor = field.tagged().value() == null
                 ? field.tag().anchor()
                 : field.tagged().anchor();
-        if (tagged.isNone()) {
+        if (flexible.isNone()) {
             diagnostics.report(
-                    anchor, Problem.TAGGED_OUTSIDE_VERSIONS, tagged, versions, Versions.from(versions.lowest()));
-        } else if (!flexible.contains(Versions.from(tagged.lowest()))) {
-            reportNotFlexible(attribute, tagged, flexible, anchor, diagnostics);
+                    anchor,
+                    Problem.TAG_BEFORE_FLEXIBLE,
+                    "and this message has none",
+                    TagAdvice.addFlexibleVersion(field, message));
+        } else if (!tagged.isNone() && tagged.lowest() < flexible.lowest()) {
+            String start = field.tagged().value() == null ? "versions start" : "`tagged` starts";
+            String fact = "which start at " + flexible.lowest() + ", but " + start + " at " + tagged.lowest();
+            diagnostics.report(
+                    anchor, Problem.TAG_BEFORE_FLEXIBLE, fact, TagAdvice.startLater(field, message, flexible));
+        } else if (tagged.isNone() || versions.isNone() || tagged.lowest() < versions.lowest()) {
+            diagnostics.report(
+                    anchor,
+                    Problem.TAGGED_OUTSIDE_VERSIONS,
+                    tagged,
+                    versions,
+                    TagAdvice.newField(field, flexible.lowest()));
         } else if (!tagged.isOpen() || !versions.isOpen()) {
-            Located<String> bounded = versions.isOpen() ? field.tagged() : field.versions();
-            Versions open = Versions.from((versions.isOpen() ? tagged : versions).lowest());
-            diagnostics.report(bounded.anchor(), Problem.TAGGED_BOUNDED, bounded.value(), open);
-        } else if (!versions.contains(tagged)) {
-            diagnostics.report(
-                    anchor, Problem.TAGGED_OUTSIDE_VERSIONS, tagged, versions, Versions.from(versions.lowest()));
+            requireOpen(field.versions(), diagnostics);
+            requireOpen(field.tagged(), diagnostics);
         } else {
             checkOverride(field, tagged, diagnostics);
         }
+    }
+
+    private static void requireOpen(Located<String> range, Diagnostics diagnostics) {
+        Ranges.read(range)
+                .filter(versions -> !versions.isOpen())
+                .ifPresent(versions -> diagnostics.report(
+                        range.anchor(), Problem.TAGGED_BOUNDED, range.value(), Versions.from(versions.lowest())));
     }
 
     /** What is tagged must be flexible, and a string or bytes field may say that it is not. */
     private static void checkOverride(FieldDeclaration field, Versions tagged, Diagnostics diagnostics) {
         Ranges.read(field.flexible()).filter(own -> !own.contains(tagged)).ifPresent(own -> {
             String fact = "and this one has `flexible = \"" + own + "\"`";
-            String write = "flexible = \"" + tagged + "\"";
-            diagnostics.report(field.flexible().anchor(), Problem.TAG_BEFORE_FLEXIBLE, fact, write, "");
+            String advice = "Restore the released attributes, or write `flexible = \"" + tagged
+                    + "\"` if that changes no released version";
+            diagnostics.report(field.flexible().anchor(), Problem.TAG_BEFORE_FLEXIBLE, fact, advice);
         });
-    }
-
-    private static void reportNotFlexible(
-            String attribute, Versions tagged, Versions flexible, SourceAnchor anchor, Diagnostics diagnostics) {
-        if (flexible.isNone()) {
-            String write = "flexible = \"" + Versions.from(tagged.lowest()) + "\"";
-            String fact = "and this message has none";
-            diagnostics.report(anchor, Problem.TAG_BEFORE_FLEXIBLE, fact, write, " on the message");
-        } else {
-            String start = attribute.equals("tagged") ? "`tagged` starts" : "versions start";
-            String fact = "which start at " + flexible.lowest() + ", but " + start + " at " + tagged.lowest();
-            diagnostics.report(anchor, Problem.TAG_BEFORE_FLEXIBLE, fact, attribute + " = \"" + flexible + "\"", "");
-        }
     }
 }

@@ -27,7 +27,7 @@ final class VersionCoverageCheck implements MessageCheck {
                     Problem.FLEXIBLE_OUTSIDE_MESSAGE,
                     flexible,
                     versions.highest(),
-                    versions);
+                    Versions.range(versions.lowest(), flexible.lowest()));
         }
         StructVersions reached = new StructVersions(message);
         for (StructDeclaration struct : Structs.of(message)) {
@@ -43,20 +43,24 @@ final class VersionCoverageCheck implements MessageCheck {
             FieldDeclaration field, Versions versions, Versions message, Versions around, Diagnostics diagnostics) {
         boolean isInline = field.struct() != null && !field.struct().common();
         if (isInline && !around.isNone() && !versions.intersects(around)) {
+            boolean isAhead = versions.lowest() > message.highest() && around.highest() == message.highest();
+            String advice = isAhead
+                    ? "Raise the message to \"" + Versions.range(message.lowest(), versions.lowest()) + "\""
+                    : "Remove the component if no other message uses it";
             diagnostics.report(
                     field.versions().anchor(),
                     Problem.STRUCT_NEVER,
                     field.component(),
                     versions,
                     around,
-                    Versions.from(around.lowest()));
+                    advice,
+                    Versions.from(isAhead ? around.highest() : around.lowest()));
         } else if (versions.lowest() > message.highest()) {
             diagnostics.report(
                     field.versions().anchor(),
                     Problem.VERSIONS_OUTSIDE_MESSAGE,
                     versions,
                     message,
-                    message.highest(),
                     Versions.range(message.lowest(), versions.lowest()));
         } else if (!versions.intersects(message)) {
             warnOfRetired(field, versions, message, diagnostics);
@@ -77,13 +81,15 @@ final class VersionCoverageCheck implements MessageCheck {
         Versions offered = Ranges.read(field.struct().versions()).orElse(Versions.ALL);
         boolean goesOn = field.struct().common() && offered.intersects(message);
         if (!(goesOn ? Versions.from(offered.lowest()) : offered).contains(needed)) {
+            // Other fields may need the struct's first version, and a common struct's last version fixes its layout.
+            int first = offered.isNone() ? needed.lowest() : Math.min(offered.lowest(), needed.lowest());
             diagnostics.report(
                     field.versions().anchor(),
                     Problem.STRUCT_VERSIONS,
                     field.struct().className().simpleName(),
                     offered,
                     needed,
-                    Versions.from(needed.lowest()));
+                    goesOn ? Versions.range(first, offered.highest()) : Versions.from(first));
         }
     }
 }

@@ -15,6 +15,14 @@ final class VersionSyntaxCheck implements MessageCheck {
 
     private static final Pattern NUMBER = Pattern.compile("\\b[0-9]{1,5}\\b");
 
+    /** The ranges that an attribute accepts. */
+    private enum Form {
+        ANY,
+        CLOSED,
+        OPEN,
+        OPEN_OR_NONE
+    }
+
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
         checkMessage(message, diagnostics);
@@ -24,18 +32,19 @@ final class VersionSyntaxCheck implements MessageCheck {
     }
 
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
-        requireReadable(struct.versions(), diagnostics);
+        requireReadable(struct.versions(), Form.ANY, diagnostics);
         for (FieldDeclaration field : struct.fields()) {
-            requireReadable(field.versions(), diagnostics);
-            requireReadable(field.nullable(), diagnostics);
-            requireReadable(field.flexible(), diagnostics);
-            requireReadable(field.tagged(), diagnostics);
+            Form form = field.tag().written() ? Form.OPEN : Form.ANY;
+            requireReadable(field.versions(), form, diagnostics);
+            requireReadable(field.nullable(), form, diagnostics);
+            requireReadable(field.flexible(), form, diagnostics);
+            requireReadable(field.tagged(), form, diagnostics);
         }
     }
 
     private static void checkMessage(MessageDeclaration message, Diagnostics diagnostics) {
-        requireReadable(message.versions(), diagnostics);
-        requireReadable(message.flexible(), diagnostics);
+        requireReadable(message.versions(), Form.CLOSED, diagnostics);
+        requireReadable(message.flexible(), Form.OPEN_OR_NONE, diagnostics);
         Ranges.read(message.versions()).ifPresent(versions -> requireClosed(message.versions(), versions, diagnostics));
         Ranges.read(message.flexible())
                 .filter(flexible -> !flexible.isNone() && !flexible.isOpen())
@@ -53,15 +62,16 @@ final class VersionSyntaxCheck implements MessageCheck {
         }
     }
 
-    private static void requireReadable(Located<String> text, Diagnostics diagnostics) {
+    private static void requireReadable(Located<String> text, Form form, Diagnostics diagnostics) {
         // What is missing although it is required has been reported as that.
         if (text.written() && Ranges.read(text).isEmpty()) {
-            diagnostics.report(text.anchor(), Problem.VERSIONS_UNREADABLE, text.value(), suggestion(text.value()));
+            diagnostics.report(
+                    text.anchor(), Problem.VERSIONS_UNREADABLE, text.value(), suggestion(text.value(), form));
         }
     }
 
-    /** The four forms, filled with the numbers that were written. */
-    private static String suggestion(String text) {
+    /** Returns the accepted forms, filled with the numbers that were written. */
+    private static String suggestion(String text, Form form) {
         List<Integer> numbers = NUMBER.matcher(text)
                 .results()
                 .map(number -> Integer.parseInt(number.group()))
@@ -70,6 +80,11 @@ final class VersionSyntaxCheck implements MessageCheck {
         int first = numbers.isEmpty() ? 0 : numbers.get(0);
         int second = numbers.size() > 1 ? numbers.get(1) : Math.min(first + 4, Versions.MAX - 1);
         Versions range = Versions.range(Math.min(first, second), Math.max(first, second));
-        return range + "\", \"" + first + "+\", \"" + first + "\" or \"none";
+        return switch (form) {
+            case ANY -> range + "\", \"" + first + "+\", \"" + first + "\" or \"none";
+            case CLOSED -> range + "\" or \"" + first;
+            case OPEN -> first + "+";
+            case OPEN_OR_NONE -> first + "+\" or \"none";
+        };
     }
 }

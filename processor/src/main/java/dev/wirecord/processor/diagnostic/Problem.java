@@ -8,12 +8,15 @@ import javax.tools.Diagnostic.Kind;
  *
  * <p>Most are errors, and nothing is generated for the record. A warning is about what Kafka allows and nearly always is
  * a slip, and a note about what may be one; {@code @SuppressWarnings("wirecord")} says that it is meant.
+ *
+ * <p>The checks do not know which versions are released. Advice that preserves the wire format comes first, and any other
+ * advice names its condition.
  */
 public enum Problem implements ProblemType {
     NOT_A_RECORD("%s is %s, and a %s must be a record. Declare it `record %1$s(...)`."),
     RECORD_OUT_OF_REACH("%s is %s, and generated code cannot use it. %s."),
-    TOO_MANY_FIELDS(
-            "A record has room for %s fields, where a long or double counts as two, and %s has %s. Move some of them into another record."),
+    TOO_MANY_FIELDS("A record has room for %s fields, where a long or double counts as two, and %s has %s. "
+            + "Move unreleased fields into another record; moving released fields can change the wire format."),
     GENERATED_NAME_TAKEN("There is a class %s already, and the processor generates one for %s. Rename one of the two."),
     PROVIDER_UNLISTED(
             Kind.WARNING,
@@ -25,10 +28,9 @@ public enum Problem implements ProblemType {
 
     STRUCT_CYCLE("%s contains itself through %s, and Kafka's schemas have no recursion. Remove the component."),
     STRUCT_NAME("\"%s\" is not a name that Kafka has for structs. Write `%s`."),
-    STRUCT_NAME_TAKEN(
-            "%s and %s are both named %s in this message, capitals aside. Write `@KafkaStruct(name = ...)` on one of them."),
-    STRUCT_VERSIONS(
-            "%s exists in versions %s, and this field needs it in %s. Write `versions = \"%s\"` on the struct."),
+    STRUCT_NAME_TAKEN("%s and %s are both named %s in this message, capitals aside. %s."),
+    STRUCT_VERSIONS("%s exists in versions %s, and this field needs it in %s. Write `versions = \"%s\"` on the struct. "
+            + "If the field is new, start it in an unreleased version."),
 
     API_KEY_MISSING("A message of type %s has an API key, and none is given. Add `apiKey = ` with its number."),
     API_KEY_UNUSED("A message of type %s has no API key, and %s is given. Remove `apiKey`."),
@@ -38,8 +40,10 @@ public enum Problem implements ProblemType {
             "%s is not the response to this request: %s. Name a message of type RESPONSE with `apiKey = %s` in `KafkaRequest<...>`."),
     RESPONSE_VERSIONS(
             Kind.NOTE,
-            "The %s of this request are %s, and those of its response %s are %s. Write the same range on both."),
-    API_KEY_TAKEN("API key %s is already used by the %s %s. Give this message a key of its own."),
+            "The %s of this request are %s, and those of its response %s are %s. "
+                    + "Write the same range on both if that changes no released version; otherwise suppress this note."),
+    API_KEY_TAKEN("API key %s is already used by the %s %s. "
+            + "Keep it on the released message, and give the new message an unused key."),
     /**
      * In folders of schemas only, which are imported whole. A schema that is named in {@code resources} was chosen, and the
      * response of a record may be in another module.
@@ -51,43 +55,59 @@ public enum Problem implements ProblemType {
     MESSAGE_VERSIONS_OPEN(
             "\"%s\" has no end, and a codec needs one. Write the highest version you implement, as in \"%s\"."),
     FLEXIBLE_BOUNDED("Flexible %s ends, and versions once flexible stay so. Write \"%s\"."),
-    FLEXIBLE_OUTSIDE_MESSAGE("Flexible %s starts after the last version, %s. Write \"none\" or a start within %s."),
+    FLEXIBLE_OUTSIDE_MESSAGE("Flexible %s starts after the last version, %s. Raise the message to \"%s\". "
+            + "Start earlier only in an unreleased version."),
     VERSIONS_OUTSIDE_MESSAGE(
             Kind.WARNING,
-            "Versions %s never occur: the message has versions %s. Start at %s or lower, or raise the message to \"%s\"."),
+            "Versions %s never occur: the message has versions %s. Raise the message to \"%s\". "
+                    + "Start earlier only in an unreleased version."),
     VERSIONS_NEVER(
             Kind.WARNING,
-            "Versions %s never occur: the message has versions %s. Remove the component, or write \"%s\"."),
-    STRUCT_NEVER("%s is in versions %s, and the record around it only in %s. Remove the component, or write \"%s\"."),
+            "Versions %s never occur: the message has versions %s. Remove the component if no other message uses it. "
+                    + "Write \"%s\" only if those versions are unreleased."),
+    STRUCT_NEVER("%s is in versions %s, and the record around it only in %s. %s. "
+            + "Write \"%s\" only if those versions are unreleased."),
     FLEXIBLE_OVERRIDE_TYPE("Only strings and bytes may override flexible, and %s is %s. Remove `flexible`."),
-    FLEXIBLE_OVERRIDE_VERSIONS("Flexible %s is not within the message's flexible versions, %s. Write \"%s\"."),
+    FLEXIBLE_OVERRIDE_VERSIONS("Flexible %s is not within the message's flexible versions, %s. "
+            + "Restore the released attributes, or for a new field write \"%s\"."),
 
     FIELD_NAME("\"%s\" is not a name that Kafka has for fields. Write `%s`."),
     MEMBER_NAME_TAKEN("\"%s\" is already the name of %s. Write another `name`."),
 
-    TAG_NEGATIVE("Tag %s is negative, and tags run from 0. Use `tag = %s`."),
-    TAG_TAKEN("Tag %s is already used by %s. Use `tag = %s`."),
-    TAG_GAP("Tag %s leaves %s unused, and Kafka's tags run from 0 without gaps. Use `tag = %s`."),
-    TAG_MISSING("Tagged %s needs a tag, and none is given. Add `tag = %s`."),
-    TAG_BEFORE_FLEXIBLE("Tagged fields need flexible versions, %s. Write `%s`%s or remove the tag."),
+    TAG_NEGATIVE("Tag %s is negative, and tags run from 0. "
+            + "Restore the released attributes, or for a new field write `tag = %s`."),
+    TAG_TAKEN("Tag %s is already used by %s. Keep it on the released field, and give the new field `tag = %s`."),
+    TAG_GAP("Tag %s leaves %s unused, and Kafka's tags run from 0 without gaps. %s. "
+            + "Write `tag = %s` only if neither tag was ever released."),
+    TAG_MISSING("Tagged %s needs a tag, and none is given. "
+            + "Restore the released attributes, or for a new field add `tag = %s`."),
+    TAG_BEFORE_FLEXIBLE("Tagged fields need flexible versions, %s. %s."),
     TAGGED_BOUNDED("\"%s\" has an end, and a tagged field stays for good. Write \"%s\"."),
-    TAGGED_OUTSIDE_VERSIONS("Tagged %s is not within the field's versions, %s. Write \"%s\"."),
-    TAGGED_TYPE("%s holds record batches, and Kafka does not tag those. Remove `tag`."),
-    TAGGED_NULLABILITY("%s may be null in some of its tagged versions and not in others. Write `nullable = \"%s\"`."),
+    TAGGED_OUTSIDE_VERSIONS("Tagged %s is not within the field's versions, %s. "
+            + "Restore the released attributes, or for a new field write %s."),
+    TAGGED_TYPE("%s holds record batches, and Kafka does not tag those. "
+            + "Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; "
+            + "otherwise declare it as a plain ByteBuffer."),
+    TAGGED_NULLABILITY("%s may be null in some of its tagged versions and not in others. "
+            + "Keep the released nullability, and add a field with a new tag if it must change. "
+            + "Write `nullable = \"%s\"` only if that changes no released version."),
 
-    PRIMITIVE_NULLABLE("%s is %s and cannot be null. Remove `nullable`, or use a type that can be null."),
+    PRIMITIVE_NULLABLE("%s is %s and cannot be null. Remove `nullable`.%s"),
     NULLABLE_NEVER(
             Kind.WARNING,
-            "Nullable %s has no version in common with the field's versions, %s. Remove `nullable`, or write \"%s\"."),
+            "Nullable %s has no version in common with the field's versions, %s. Remove `nullable`. "
+                    + "Write \"%s\" only if those versions are unreleased."),
     NULLABLE_UNSAID(
             Kind.WARNING,
             "%s may be null in versions %s, and its type in this @NullMarked scope says that it never is. Write `%s %1$s`."),
     NULLABLE_IDLE(
             Kind.NOTE, "%s is never null in any version, and its type says that it may be. Remove `@Nullable`%s."),
-    DEFAULT_UNREADABLE("\"%s\" is not a default for %s: %s. Write one that is, or remove `defaultValue`."),
-    DEFAULT_NULL("%s is null by default in versions %s, and nullable in %s. Write `nullable = \"%s\"`."),
+    DEFAULT_UNREADABLE("\"%s\" is not a default for %s: %s. "
+            + "Restore the released default, or for a new field correct or remove `defaultValue`."),
+    DEFAULT_NULL("%s is null by default in versions %s, and nullable in %s. "
+            + "Restore the released attributes, or for a new field write `nullable = \"%s\"`."),
     UNSUPPORTED_TYPE("%s has no Kafka encoding. Use %s."),
-    WIRE_TYPE("`type = %s` does not fit %s. Use %s."),
+    WIRE_TYPE("`type = %s` does not fit %s. Restore the released type, or for a new field use %s."),
     ENTITY_TYPE("`entityType = %s` belongs on %s, and %s is %s. Remove it."),
     MAP_KEY("%s cannot be a map key: %s. Remove `mapKey`."),
     TAGGED_FIELDS_TWICE("%s has two components of type TaggedFields, and a struct has one tag section. Remove one."),
@@ -100,7 +120,8 @@ public enum Problem implements ProblemType {
     SCHEMA_RESOURCE_MISSING("%s is not on the class path. Add what contains it, or name another resource."),
     SCHEMA_FILE_NAME("The file has the ending of a text, and schemas are read from .json files. Rename or remove it."),
     SCHEMA_UNREADABLE("The schema cannot be read: %s. Correct the file."),
-    SCHEMA_ATTRIBUTE("The attribute \"%s\" is not one that Wirecord knows. Remove it, or import with a newer version."),
+    SCHEMA_ATTRIBUTE("The attribute \"%s\" is not one that Wirecord knows. "
+            + "Correct its name or upgrade Wirecord. Remove it only if it does not affect the wire format."),
     SCHEMA_ATTRIBUTE_MISSING("The attribute \"%s\" is missing or blank. Write %s."),
     SCHEMA_VALUE("\"%s\" does not fit the attribute \"%s\". Write %s."),
     /** A note: schemas of a fork are right as they are. */

@@ -23,6 +23,7 @@ final class SchemaWords {
             "the record around it", "the struct around it",
             ", or rename the record", "",
             "a long or double counts as two", "an int64, uint32 or float64 counts as two and a tag section as one",
+            "a plain ByteBuffer", "bytes",
             "into another record", "into a struct");
 
     /** An attribute between backticks, with its value or without one. */

@@ -48,15 +48,21 @@ class SchemaWordsTest {
                         + "and f is a String. Remove it.",
                 "[FlexibleOverrideType] Rule1.json:11: field G: Only strings and bytes may override flexible, "
                         + "and g is an int. Remove `flexibleVersions`.",
-                "[TagMissing] Rule1.json:5: field B: Tagged 2+ needs a tag, and none is given. Add `\"tag\": 1`.",
+                "[TagMissing] Rule1.json:5: field B: Tagged 2+ needs a tag, and none is given. "
+                        + "Restore the released attributes, or for a new field add `\"tag\": 1`.",
                 "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields need flexible versions, which start at 2, "
-                        + "but `taggedVersions` starts at 1. Write `\"taggedVersions\": \"2+\"` or remove the tag.",
+                        + "but `taggedVersions` starts at 1. "
+                        + "For a new field, write `\"versions\": \"2+\"` and `\"taggedVersions\": \"2+\"`. "
+                        + "For a released untagged field, raise the message to \"0-5\" and write "
+                        + "`\"versions\": \"0+\"` and `\"taggedVersions\": \"5+\"`.",
                 "[PrimitiveNullable] Rule1.json:9: field E: e is an int and cannot be null. "
-                        + "Remove `nullableVersions`, or use a type that can be null.",
+                        + "Remove `nullableVersions`. To make an unreleased field optional, "
+                        + "also wrap it in a nullable struct.",
                 "[DefaultNull] Rule1.json:6: field C: c is null by default in versions 0+, and nullable in none. "
-                        + "Write `\"nullableVersions\": \"0+\"`.",
+                        + "Restore the released attributes, or for a new field write `\"nullableVersions\": \"0+\"`.",
                 "[DefaultUnreadable] Rule1.json:7: field D: \"one\" is not a default for d: an int32 is a number from "
-                        + "-2147483648 to 2147483647, decimal or 0x hex. Write one that is, or remove `default`.");
+                        + "-2147483648 to 2147483647, decimal or 0x hex. "
+                        + "Restore the released default, or for a new field correct or remove `default`.");
     }
 
     @Test
@@ -75,6 +81,7 @@ class SchemaWordsTest {
                 "[RequestName] Rule1.json:3: \"Rule\" does not end in Request, and Kafka's requests do. "
                         + "Write `\"name\": \"RuleRequest\"`.",
                 "[StructNever] Rule1.json:6: field A.B: b is in versions 2+, and the struct around it only in 0-1. "
-                        + "Remove the field, or write \"0+\".");
+                        + "Remove the field if no other message uses it. "
+                        + "Write \"0+\" only if those versions are unreleased.");
     }
 }

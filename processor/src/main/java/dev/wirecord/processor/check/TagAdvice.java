@@ -1,0 +1,64 @@
+package dev.wirecord.processor.check;
+
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.schema.Versions;
+
+/** Fixes for tagged fields that preserve the wire format of released versions. */
+final class TagAdvice {
+
+    private TagAdvice() {}
+
+    /** Explains how to reserve the tag of a deleted field. */
+    static String retire(StructDeclaration struct, int tag) {
+        return struct.element() == null
+                ? "If a tagged field was deleted, restore it and keep it in the schema"
+                : "If a tagged component was deleted, restore it unchanged in a nested record: "
+                        + "`@KafkaRetired record Retired(@KafkaField(tag = " + tag + ") ...) {}`";
+    }
+
+    /** Explains how to tag a field of a message without flexible versions. */
+    static String addFlexibleVersion(FieldDeclaration field, MessageDeclaration message) {
+        Versions raised = withNewVersion(message, versions(field).lowest());
+        int next = raised.highest();
+        return "Raise the message to \"" + raised + "\" with " + from("flexible", next) + ". Then write "
+                + newField(field, next) + " on a new field, or " + releasedField(field, next)
+                + " on a released untagged field. Make an existing version flexible only if it is unreleased";
+    }
+
+    /** Explains how to move a tag into the flexible versions. */
+    static String startLater(FieldDeclaration field, MessageDeclaration message, Versions flexible) {
+        Versions raised = withNewVersion(message, flexible.lowest());
+        return "For a new field, write " + newField(field, flexible.lowest())
+                + ". For a released untagged field, raise the message to \"" + raised + "\" and write "
+                + releasedField(field, raised.highest());
+    }
+
+    /** Returns the attributes of a field that is tagged in all its versions, so that old readers skip it. */
+    static String newField(FieldDeclaration field, int firstFlexible) {
+        int first = Math.max(firstFlexible, versions(field).lowest());
+        return from("versions", first) + (field.tagged().value() == null ? "" : " and " + from("tagged", first));
+    }
+
+    private static String releasedField(FieldDeclaration field, int firstTagged) {
+        // Without `versions`, a field exists only in its tagged versions.
+        boolean isImplied = field.versions().equals(field.tagged());
+        return from("versions", isImplied ? 0 : versions(field).lowest()) + " and " + from("tagged", firstTagged);
+    }
+
+    private static Versions versions(FieldDeclaration field) {
+        return Ranges.read(field.versions()).filter(range -> !range.isNone()).orElse(Versions.ALL);
+    }
+
+    private static Versions withNewVersion(MessageDeclaration message, int atLeast) {
+        Versions versions = Ranges.read(message.versions())
+                .filter(range -> !range.isNone() && !range.isOpen())
+                .orElse(Versions.range(0, 0));
+        return Versions.range(versions.lowest(), Math.max(versions.highest() + 1, atLeast));
+    }
+
+    private static String from(String attribute, int version) {
+        return "`" + attribute + " = \"" + Versions.from(version) + "\"`";
+    }
+}
