@@ -28,4 +28,5 @@ class Input {
 
     @NullUnmarked
     record Entry(@Nullable String unmarked) {}
+    //                            ^ note [NullableIdle] unmarked is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
 }

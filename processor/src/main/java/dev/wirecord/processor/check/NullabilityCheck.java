@@ -20,7 +20,16 @@ final class NullabilityCheck implements MessageCheck {
             }
             if (struct.element() != null && Nullness.isMarked(struct.element())) {
                 struct.fields().forEach(field -> warnOfUnsaid(field, diagnostics));
-                struct.components().forEach(component -> noteIdle(component, diagnostics));
+            }
+            check(struct, diagnostics);
+        }
+    }
+
+    /** Reports {@code @Nullable} components that the codec would reject when they are null. */
+    static void check(StructDeclaration struct, Diagnostics diagnostics) {
+        for (FieldDeclaration component : struct.components()) {
+            if (struct.element() != null && Nullness.hasAnyNullable(struct.element(), component.component())) {
+                noteIdle(component, diagnostics);
             }
         }
     }
@@ -83,12 +92,11 @@ final class NullabilityCheck implements MessageCheck {
         }
     }
 
-    /** There, {@code @Nullable} makes everybody ask for a null that never comes, and that cannot be written. */
     private static void noteIdle(FieldDeclaration component, Diagnostics diagnostics) {
         boolean isField = component.type().carrier() != Carrier.TAGGED_FIELDS;
         boolean isNeverNull =
                 Ranges.read(component.nullable()).filter(Versions::isNone).isPresent();
-        if (component.type().saysNullable() && component.type().carrier() != Carrier.NONE && isNeverNull) {
+        if (component.type().carrier() != Carrier.NONE && isNeverNull) {
             diagnostics.report(
                     component.anchor(),
                     Problem.NULLABLE_IDLE,

@@ -4,9 +4,14 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.AnnotatedConstruct;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.TypeMirror;
 
 /** What JSpecify's annotations say, which users may have on their class path and we have not. */
 public final class Nullness {
@@ -29,6 +34,43 @@ public final class Nullness {
             }
         }
         return false;
+    }
+
+    /**
+     * Returns whether a component has any library's {@code @Nullable}. Use it for diagnostics only: the annotation may be
+     * invisible in class files.
+     */
+    public static boolean hasAnyNullable(TypeElement record, String component) {
+        // Depending on its targets, the annotation lands on the component, field, accessor or constructor parameter.
+        return Stream.concat(record.getRecordComponents().stream(), record.getEnclosedElements().stream())
+                .flatMap(member -> declarations(record, member))
+                .filter(element -> element.getSimpleName().contentEquals(component))
+                .anyMatch(element -> isNullable(element) || isNullableType(element.asType()));
+    }
+
+    private static Stream<? extends Element> declarations(TypeElement record, Element member) {
+        if (!(member instanceof ExecutableElement executable)
+                || executable.getParameters().isEmpty()) {
+            return Stream.of(member);
+        }
+        boolean isCanonical = member.getKind() == ElementKind.CONSTRUCTOR
+                && types(executable.getParameters()).equals(types(record.getRecordComponents()));
+        return isCanonical ? executable.getParameters().stream() : Stream.empty();
+    }
+
+    private static List<TypeName> types(List<? extends Element> elements) {
+        return elements.stream().map(element -> TypeName.get(element.asType())).toList();
+    }
+
+    private static boolean isNullableType(TypeMirror type) {
+        // `@Nullable byte[]` annotates the primitive, but can only mean the array.
+        return isNullable(type) || (type instanceof ArrayType array && isNullable(array.getComponentType()));
+    }
+
+    private static boolean isNullable(AnnotatedConstruct construct) {
+        return construct.getAnnotationMirrors().stream()
+                .anyMatch(mirror ->
+                        mirror.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
     }
 
     /** The name with {@code @Nullable} if one of the places where it was read has that. */
