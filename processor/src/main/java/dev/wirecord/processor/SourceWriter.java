@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
@@ -27,6 +28,9 @@ import javax.lang.model.util.Elements;
 final class SourceWriter {
 
     private static final String GENERATED = "javax.annotation.processing.Generated";
+
+    /** javac 17 misreads an escaped backslash after an unpaired high surrogate, but accepts the octal escape. */
+    private static final Pattern SURROGATE_THEN_BACKSLASH = Pattern.compile("([\\x{d800}-\\x{dbff}])\\\\{2}");
 
     private static final List<String> JAVA_LANG = List.of(
             "Boolean",
@@ -71,7 +75,8 @@ final class SourceWriter {
                 .getFiler()
                 .createSourceFile(name.canonicalName(), origins)
                 .openWriter()) {
-            source.write(AsciiSource.of(LineSigns.restore(file.toString())));
+            String text = LineSigns.restore(file.toString());
+            source.write(AsciiSource.of(SURROGATE_THEN_BACKSLASH.matcher(text).replaceAll("$1\\\\134")));
         } catch (FilerException e) {
             reportTaken(name, origins[0]);
         } catch (IOException e) {

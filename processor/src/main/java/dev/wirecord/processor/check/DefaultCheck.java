@@ -1,5 +1,7 @@
 package dev.wirecord.processor.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
@@ -40,6 +42,9 @@ final class DefaultCheck implements MessageCheck {
                     field.defaultValue().anchor(), Problem.DEFAULT_UNREADABLE, text, field.component(), e.getMessage());
             return;
         }
+        if (KafkaTypes.scalar(field) == ScalarType.STRING) {
+            checkEncodable(field, text, diagnostics);
+        }
         Versions versions = Ranges.read(field.versions()).orElse(Versions.NONE);
         Versions nullable = Ranges.read(field.nullable()).orElse(Versions.ALL);
         // Records are null by default, whether or not anything says so.
@@ -52,6 +57,17 @@ final class DefaultCheck implements MessageCheck {
                     versions,
                     nullable,
                     versions);
+        }
+    }
+
+    private static void checkEncodable(FieldDeclaration field, String text, Diagnostics diagnostics) {
+        int size = text.getBytes(UTF_8).length;
+        boolean isTooLong = size > Short.MAX_VALUE;
+        if (isTooLong || !UTF_8.newEncoder().canEncode(text)) {
+            String fault = isTooLong
+                    ? size + " bytes in UTF-8, but an encoded string is limited to " + Short.MAX_VALUE
+                    : "an unpaired surrogate, which is encoded as \"?\"";
+            diagnostics.report(field.defaultValue().anchor(), Problem.DEFAULT_UNENCODABLE, field.component(), fault);
         }
     }
 

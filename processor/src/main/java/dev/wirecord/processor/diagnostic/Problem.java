@@ -104,6 +104,10 @@ public enum Problem implements ProblemType {
             Kind.NOTE, "%s is never null in any version, and its type says that it may be. Remove `@Nullable`%s."),
     DEFAULT_UNREADABLE("\"%s\" is not a default for %s: %s. "
             + "Restore the released default, or for a new field correct or remove `defaultValue`."),
+    /** A note, so that existing builds keep passing: such a default works wherever it is not written. */
+    DEFAULT_UNENCODABLE(
+            Kind.NOTE,
+            "The default of %s has %s. Set the field explicitly. Change `defaultValue` only if the field is unreleased."),
     DEFAULT_NULL("%s is null by default in versions %s, and nullable in %s. "
             + "Restore the released attributes, or for a new field write `nullable = \"%s\"`."),
     UNSUPPORTED_TYPE("%s has no Kafka encoding. Use %s."),
