@@ -76,6 +76,7 @@
     <!-- the version that kafka_2.13 brings log4j-core in -->
     <log4j.version>2.25.5</log4j.version>
     <picocli.version>4.7.7</picocli.version>
+    <record-builder.version>52</record-builder.version>
     <scram.version>3.4</scram.version>
     <selenium.version>4.54.0</selenium.version>
     <teavm.version>0.16.0</teavm.version>

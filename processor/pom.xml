@@ -80,6 +80,36 @@
           <proc>none</proc>
         </configuration>
       </plugin>
+      <!-- For ExistingBuildersTest. On the test class path, every test compilation would discover this processor. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>record-builder</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/record-builder</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.soabase.record-builder</groupId>
+                  <artifactId>record-builder-core</artifactId>
+                  <version>${record-builder.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.soabase.record-builder</groupId>
+                  <artifactId>record-builder-processor</artifactId>
+                  <version>${record-builder.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

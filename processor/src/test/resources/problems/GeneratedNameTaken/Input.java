@@ -10,7 +10,6 @@ class Input {
  // ^ [GeneratedNameTaken] There is a class Input_QuotaRequestCodec already, and the processor generates one for QuotaRequest. Rename one of the two.
 
     record Entry(String key) {}
- // ^ [GeneratedNameTaken] There is a class Input_EntryBuilder already, and the processor generates one for Entry. Rename one of the two.
 }
 
 class Input_QuotaRequestCodec {}

@@ -1,6 +1,5 @@
 package dev.wirecord.processor;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
@@ -9,15 +8,12 @@ import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
-import dev.wirecord.processor.emit.BuilderEmitter;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.CodecEmitter;
-import dev.wirecord.processor.emit.IndexEmitter;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
-import java.util.Collection;
-import java.util.HashSet;
+import java.lang.annotation.Annotation;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.annotation.processing.AbstractProcessor;
@@ -39,9 +35,8 @@ public final class CodecProcessor extends AbstractProcessor {
 
     private final Set<String> waiting = new LinkedHashSet<>();
     private final CompiledTypes compiled = new CompiledTypes();
-    private final Set<String> helped = new HashSet<>();
     private final Reporter reporter = new Reporter(compiled::has);
-    private ClassOutput output;
+    private CompanionWriter companions;
 
     /** For javac, which makes the instance itself. */
     public CodecProcessor() {}
@@ -59,32 +54,65 @@ public final class CodecProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
+        if (companions == null) {
+            companions = new CompanionWriter(processingEnv, compiled, writer());
+        }
         reportStrays(round);
         Set<String> types = new LinkedHashSet<>(waiting);
         waiting.clear();
-        round.getElementsAnnotatedWith(KafkaMessage.class).forEach(type -> types.add(type.toString()));
-        round.getElementsAnnotatedWith(KafkaStruct.class).forEach(type -> types.add(type.toString()));
+        types.addAll(annotatedTypes(round, KafkaMessage.class));
+        types.addAll(annotatedTypes(round, KafkaStruct.class));
+        boolean wroteCodec = false;
         for (String name : types) {
             TypeElement type = elements().getTypeElement(name);
             if (type.getAnnotation(KafkaMessage.class) != null) {
-                processMessage(type);
+                wroteCodec |= processMessage(type);
             } else {
                 processStruct(type);
             }
         }
+        companions.finishRound(round, wroteCodec);
         // Unclaimed, like all annotations: see ClosingProcessor.
         return false;
     }
 
-    private void processMessage(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements());
-        Optional<MessageModel> model = pipeline.run(type);
-        if (isOver(pipeline, type)) {
-            model.filter(message -> !message.isRetired()).ifPresent(message -> {
-                write(message.codecName(), type, CodecEmitter.emit(message), message.structs());
-                message.structs().forEach(this::writeHelpers);
-            });
+    /** Returns the names of the annotated types, and reports those that no other source file can name. */
+    private Set<String> annotatedTypes(RoundEnvironment round, Class<? extends Annotation> annotation) {
+        Set<String> names = new LinkedHashSet<>();
+        Diagnostics diagnostics = new Diagnostics();
+        for (Element type : round.getElementsAnnotatedWith(annotation)) {
+            if (isInCompactSourceFile(type)) {
+                diagnostics.report(
+                        SourceAnchor.at(type),
+                        Problem.RECORD_OUT_OF_REACH,
+                        type.getSimpleName(),
+                        "declared in a compact source file",
+                        "Move it and the types of its components to their own source files");
+            } else {
+                names.add(type.toString());
+            }
         }
+        reporter.print(diagnostics, processingEnv.getMessager());
+        return names;
+    }
+
+    /** Detects the implicit class of a compact source file: it has no package and cannot be looked up by name. */
+    private boolean isInCompactSourceFile(Element type) {
+        return elements().getPackageOf(type).isUnnamed()
+                && !type.equals(elements().getTypeElement(type.toString()));
+    }
+
+    /** Returns whether a codec was written. */
+    private boolean processMessage(TypeElement type) {
+        MessagePipeline pipeline = new MessagePipeline(elements());
+        MessageModel message = pipeline.run(type).orElse(null);
+        if (!isOver(pipeline, type) || message == null || message.isRetired()) {
+            return false;
+        }
+        TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
+        writer().write(message.codecName(), codec, type);
+        message.structs().forEach(companions::add);
+        return true;
     }
 
     /** A record that no message of this compilation uses may be used by one of another. */
@@ -92,7 +120,7 @@ public final class CodecProcessor extends AbstractProcessor {
         MessagePipeline pipeline = new MessagePipeline(elements());
         Optional<StructModel> model = pipeline.runStruct(type);
         if (isOver(pipeline, type)) {
-            model.ifPresent(this::writeHelpers);
+            model.ifPresent(companions::add);
         }
     }
 
@@ -104,62 +132,6 @@ public final class CodecProcessor extends AbstractProcessor {
         }
         reporter.print(pipeline.diagnostics(), processingEnv.getMessager());
         return true;
-    }
-
-    /** Writes what belongs to a record rather than to a message: its builder, and the index of a keyed one. */
-    private void writeHelpers(StructModel struct) {
-        String name = struct.className().canonicalName();
-        TypeElement record = elements().getTypeElement(name);
-        if ((compiled.has(record) || lacksHelpers(struct, record)) && helped.add(name)) {
-            write(
-                    struct.generatedName("Builder"),
-                    record,
-                    BuilderEmitter.emit(struct, parts(struct, record)),
-                    named(struct));
-            if (struct.schema().isKeyed()) {
-                write(struct.generatedName("Index"), record, IndexEmitter.emit(struct), List.of(struct));
-            }
-        }
-    }
-
-    /** The records that the builder of a message leads to: those inside it that have builders. */
-    private List<StructModel> parts(StructModel struct, TypeElement record) {
-        if (record.getAnnotation(KafkaMessage.class) == null) {
-            return List.of();
-        }
-        RecordBuilders builders = new RecordBuilders(processingEnv, helped);
-        Set<ClassName> seen = new HashSet<>(Set.of(struct.className()));
-        return named(struct).stream()
-                .filter(part -> seen.add(part.className()))
-                .filter(builders::has)
-                .toList();
-    }
-
-    /**
-     * Whether an earlier compilation has left the record here, when no message used it yet. Records of other modules have
-     * their helpers there.
-     */
-    private boolean lacksHelpers(StructModel struct, TypeElement record) {
-        if (elements().getTypeElement(struct.generatedName("Builder").canonicalName()) != null) {
-            return false;
-        }
-        if (output == null) {
-            output = new ClassOutput(processingEnv, CodecProcessor.class);
-        }
-        return output.has(record);
-    }
-
-    private void write(ClassName name, TypeElement record, TypeSpec.Builder type, Collection<StructModel> named) {
-        writer().write(name, new Suppressions(elements()).add(type, named), record);
-    }
-
-    /** The records that a record's builder names: those that its constructor takes, and those in their defaults. */
-    private static Set<StructModel> named(StructModel struct) {
-        Set<StructModel> named = new LinkedHashSet<>(Set.of(struct));
-        struct.fields().stream()
-                .filter(field -> field.struct() != null)
-                .forEach(field -> named.addAll(named(field.struct())));
-        return named;
     }
 
     private void reportStrays(RoundEnvironment round) {

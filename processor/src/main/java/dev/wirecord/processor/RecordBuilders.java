@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.processor.model.StructModel;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -30,14 +31,25 @@ final class RecordBuilders {
         this.written = written;
     }
 
-    /** Whether there is a builder that starts from such a record. */
-    boolean has(StructModel struct) {
+    /** Returns whether code in the package can start a builder from such a record. */
+    boolean has(StructModel struct, String packageName) {
         String record = struct.className().canonicalName();
+        if (written.contains(record)) {
+            return true;
+        }
         TypeElement builder = type(struct.generatedName("Builder").canonicalName());
-        return builder == null
-                ? written.contains(record)
-                : ElementFilter.methodsIn(builder.getEnclosedElements()).stream()
+        return builder != null
+                && (builder.getModifiers().contains(Modifier.PUBLIC)
+                        || struct.className().packageName().equals(packageName))
+                && ElementFilter.methodsIn(builder.getEnclosedElements()).stream()
                         .anyMatch(method -> isFrom(method, type(record)));
+    }
+
+    private boolean isUnchecked(TypeMirror thrown) {
+        return Stream.of(RuntimeException.class, Error.class)
+                .anyMatch(root -> environment
+                        .getTypeUtils()
+                        .isSubtype(thrown, type(root.getName()).asType()));
     }
 
     private boolean isFrom(ExecutableElement method, TypeElement record) {
@@ -46,6 +58,7 @@ final class RecordBuilders {
                 && isSame(
                         method.getReturnType(),
                         requireNonNull(method.getEnclosingElement()).asType())
+                && method.getThrownTypes().stream().allMatch(this::isUnchecked)
                 && method.getParameters().size() == 1
                 && isSame(method.getParameters().get(0).asType(), record.asType());
     }

@@ -1,0 +1,60 @@
+package dev.wirecord.processor;
+
+import dev.wirecord.type.ListIndex;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.annotation.processing.Generated;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+
+/** Distinguishes the builders and indexes that Wirecord generated from other classes with their names. */
+final class CompanionClasses {
+
+    private CompanionClasses() {}
+
+    /** Returns whether a source has our {@code @Generated}. */
+    static boolean isMarkedGenerated(TypeElement type) {
+        Generated generated = type.getAnnotation(Generated.class);
+        return generated != null && List.of(generated.value()).contains(CodecProcessor.class.getName());
+    }
+
+    /** Returns whether a class has the members of a generated one. Class files do not retain {@code @Generated}. */
+    static boolean hasGeneratedShape(TypeElement type) {
+        return type.getModifiers().containsAll(Set.of(Modifier.PUBLIC, Modifier.FINAL))
+                && type.getInterfaces().isEmpty()
+                && (type.getSuperclass().toString().startsWith(ListIndex.class.getName() + "<") || isBuilder(type));
+    }
+
+    /** Returns whether the superclass or a member's signature names the record. */
+    static boolean refersTo(TypeElement type, TypeElement record) {
+        return Stream.concat(
+                        Stream.of(type.getSuperclass()),
+                        type.getEnclosedElements().stream().map(Element::asType))
+                .flatMap(signature -> Arrays.stream(signature.toString().split("[\\s()<>,\\[\\]]", -1)))
+                .anyMatch(record.getQualifiedName()::contentEquals);
+    }
+
+    /** Compares setters with the builder's own fields, because the record may have changed since. */
+    private static boolean isBuilder(TypeElement type) {
+        Set<String> expected = new HashSet<>(Set.of("<init>/0", "static from/1", "build/0"));
+        Set<String> actual = new HashSet<>();
+        for (Element member : type.getEnclosedElements()) {
+            boolean isStatic = member.getModifiers().contains(Modifier.STATIC);
+            if (member.getKind() == ElementKind.FIELD && !isStatic) {
+                expected.add(member.getSimpleName() + "/1");
+            } else if (member instanceof ExecutableElement method
+                    && member.getModifiers().contains(Modifier.PUBLIC)) {
+                actual.add((isStatic ? "static " : "") + method.getSimpleName() + "/"
+                        + method.getParameters().size());
+            }
+        }
+        actual.removeIf(signature -> signature.matches("static change(Part)*/1"));
+        return actual.equals(expected);
+    }
+}

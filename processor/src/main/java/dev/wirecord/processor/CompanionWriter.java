@@ -1,0 +1,141 @@
+package dev.wirecord.processor;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.emit.BuilderEmitter;
+import dev.wirecord.processor.emit.IndexEmitter;
+import dev.wirecord.processor.model.StructModel;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.Elements;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the companions of a record, its builder and its index, unless it already has classes with those names. */
+final class CompanionWriter {
+
+    private final ProcessingEnvironment environment;
+    private final Elements elements;
+    private final CompiledTypes compiled;
+    private final SourceWriter writer;
+    private final Set<ClassName> seen = new HashSet<>();
+    private final Set<String> withBuilder = new HashSet<>();
+    private final List<StructModel> added = new ArrayList<>();
+    private final List<StructModel> deferred = new ArrayList<>();
+    private @Nullable ClassOutput output;
+
+    CompanionWriter(ProcessingEnvironment environment, CompiledTypes compiled, SourceWriter writer) {
+        this.environment = environment;
+        this.elements = environment.getElementUtils();
+        this.compiled = compiled;
+        this.writer = writer;
+    }
+
+    /** Adds a record, after the records inside it. Records of other modules get their companions there. */
+    void add(StructModel struct) {
+        TypeElement record = record(struct);
+        if (seen.add(struct.className()) && (compiled.has(record) || isInOutput(record))) {
+            added.add(struct);
+        }
+    }
+
+    /**
+     * Writes the companions, or defers them by one round if another processor may generate builders. Its classes are
+     * visible only in the next round, and it fails if their names are taken.
+     */
+    void finishRound(RoundEnvironment round, boolean wroteCodec) {
+        deferred.forEach(this::writeCompanions);
+        deferred.clear();
+        if (added.isEmpty() || round.processingOver() || !BuilderAnnotations.occurIn(round)) {
+            added.forEach(this::writeCompanions);
+        } else {
+            deferred.addAll(added);
+            if (!wroteCodec) {
+                requestRound(added.get(0));
+            }
+        }
+        added.clear();
+    }
+
+    /** Writes an empty class. Without a new file the next round is the last, in which javac warns about new sources. */
+    private void requestRound(StructModel struct) {
+        ClassName name = struct.generatedName("_WirecordRound");
+        writer.write(
+                name,
+                TypeSpec.classBuilder(name)
+                        .addModifiers(Modifier.FINAL)
+                        .addJavadoc("Triggers the annotation processing round that generates builders.\n"),
+                record(struct));
+    }
+
+    private void writeCompanions(StructModel struct) {
+        TypeElement record = record(struct);
+        Suppressions suppressions = new Suppressions(elements);
+        ClassName builder = struct.generatedName("Builder");
+        if (shouldWrite(builder, record)) {
+            withBuilder.add(struct.className().canonicalName());
+            writer.write(builder, suppressions.add(BuilderEmitter.emit(struct, parts(struct)), named(struct)), record);
+        }
+        ClassName index = struct.generatedName("Index");
+        if (struct.schema().isKeyed() && shouldWrite(index, record)) {
+            writer.write(index, suppressions.add(IndexEmitter.emit(struct), List.of(struct)), record);
+        }
+    }
+
+    private boolean shouldWrite(ClassName name, TypeElement record) {
+        TypeElement existing = elements.getTypeElement(name.canonicalName());
+        if (existing == null) {
+            return true;
+        }
+        if (!compiled.has(record)) {
+            return false;
+        }
+        if (compiled.has(existing)) {
+            // Our own output among the sources may be stale. Writing it again reports the conflict.
+            return CompanionClasses.isMarkedGenerated(existing);
+        }
+        // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
+        return CompanionClasses.hasGeneratedShape(existing)
+                || (!isInOutput(existing) && !CompanionClasses.refersTo(existing, record));
+    }
+
+    /** Returns the records inside a message whose builders the message's builder can return. */
+    private List<StructModel> parts(StructModel struct) {
+        if (record(struct).getAnnotation(KafkaMessage.class) == null) {
+            return List.of();
+        }
+        RecordBuilders builders = new RecordBuilders(environment, withBuilder);
+        Set<ClassName> distinct = new HashSet<>(Set.of(struct.className()));
+        return named(struct).stream()
+                .filter(part -> distinct.add(part.className()))
+                .filter(part -> builders.has(part, struct.className().packageName()))
+                .toList();
+    }
+
+    /** Returns the records that a builder names: those that the constructor takes, and those in their defaults. */
+    private static Set<StructModel> named(StructModel struct) {
+        Set<StructModel> named = new LinkedHashSet<>(Set.of(struct));
+        struct.fields().stream()
+                .filter(field -> field.struct() != null)
+                .forEach(field -> named.addAll(named(field.struct())));
+        return named;
+    }
+
+    private boolean isInOutput(TypeElement type) {
+        if (output == null) {
+            output = new ClassOutput(environment, CodecProcessor.class);
+        }
+        return output.has(type);
+    }
+
+    private TypeElement record(StructModel struct) {
+        return elements.getTypeElement(struct.className().canonicalName());
+    }
+}

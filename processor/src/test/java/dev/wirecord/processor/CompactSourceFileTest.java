@@ -1,0 +1,43 @@
+package dev.wirecord.processor;
+
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.processor.fixture.OtherJdk;
+import dev.wirecord.processor.fixture.Workspace;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generated code cannot name a record in a compact source file. */
+class CompactSourceFileTest {
+
+    @Test
+    void reportsMessagesAndStructs(@TempDir Path classes) {
+        String advice = " is declared in a compact source file, and generated code cannot use it. "
+                + "Move it and the types of its components to their own source files.";
+        assertEquals(
+                List.of(
+                        "Shop.java:6: error: [RecordOutOfReach] Bill" + advice,
+                        "Shop.java:8: error: [RecordOutOfReach] Item" + advice),
+                OtherJdk.require(21).run(CompactSourceFileTest.class, classes.toString()).stream()
+                        .filter(line -> line.contains("error:"))
+                        .toList());
+    }
+
+    /** Compiles in the other JDK. Compact source files are a preview feature from JDK 21 to 24. */
+    public static void main(String[] arguments) {
+        Workspace workspace = new Workspace(Path.of(arguments[0]))
+                .withOption("--enable-preview")
+                .withOption("--source=" + Runtime.version().feature());
+        System.out.print(workspace.compile(source("Shop", """
+                @KafkaMessage(type = MessageType.DATA, versions = "0")
+                record Bill(int cents) {}
+                class Nested {
+                    @KafkaStruct record Item(int id) {}
+                }
+                void main() {}
+                """)));
+    }
+}
