@@ -29,12 +29,13 @@ class ArchitectureTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "declaration, annotation schema processor.model processor.diagnostic",
-        "check,       annotation schema processor.declaration processor.model processor.diagnostic",
+        "declaration, annotation schema processor.conversion processor.model processor.diagnostic",
+        "check,       annotation schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "schemas,     annotation schema processor.declaration processor.model processor.diagnostic",
-        "model,       schema",
-        "emit,        annotation schema codec processor.model",
-        "lock,        schema processor.declaration processor.model processor.diagnostic",
+        "conversion,  schema",
+        "model,       schema processor.conversion",
+        "emit,        annotation schema codec processor.conversion processor.model",
+        "lock,        schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })
     void aStageKnowsThoseBeforeIt(String stage, String allowed) throws IOException {
@@ -53,6 +54,7 @@ class ArchitectureTest {
         "declaration, javax.lang.model., true",
         "check,       javax.lang.model., true",
         "schemas,     javax.lang.model.SourceVersion, false",
+        "conversion,  javax.lang.model., false",
         "model,       javax.lang.model., false",
         "emit,        javax.lang.model.element.Modifier javax.lang.model.SourceVersion, false",
         "lock,        javax.lang.model., false",

@@ -91,6 +91,7 @@ public final class ModelFactory {
                 schema(field, type, owner),
                 field.component(),
                 field.type().name(),
+                field.type().conversion(),
                 KafkaTypes.carrier(field),
                 element,
                 struct);

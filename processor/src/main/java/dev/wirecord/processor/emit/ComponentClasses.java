@@ -35,7 +35,7 @@ final class ComponentClasses {
 
     private void add(StructModel struct) {
         for (FieldModel field : struct.fields()) {
-            add(field.localType());
+            add(field.wireType());
         }
         if (struct.keepsTaggedFields()) {
             classes.add(RuntimeNames.TAGGED_FIELDS);

@@ -45,7 +45,7 @@ final class DefaultStructEmitter {
         List<CodeBlock> conditions = new ArrayList<>();
         conditions.add(CodeBlock.of("$N != null", parameter));
         for (FieldModel field : struct.fields()) {
-            conditions.add(Defaults.isDefault(field, CodeBlock.of("$N.$N()", parameter, field.component())));
+            conditions.add(Defaults.isDefault(field, Accessors.javaValue(parameter, field)));
         }
         if (struct.keepsTaggedFields()) {
             conditions.add(CodeBlock.of(

@@ -31,7 +31,7 @@ final class Defaults {
         }
         return switch (field.carrier()) {
             case LIST -> CodeBlock.of("$T.of()", List.class);
-            case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("new $L[0]", elementName(field.localType()));
+            case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("new $L[0]", elementName(field.wireType()));
             case BYTE_BUFFER -> CodeBlock.of("$T.allocate(0)", ByteBuffer.class);
             case STRUCT -> CodeBlock.of("$L()", structs.apply(field.struct()));
             default -> Literals.of(field.schema().scalarDefault());

@@ -35,7 +35,7 @@ final class FixedReadRun {
             FieldModel field = fields.get(0);
             body.statement(
                     "$T $N =$Win.read$L()",
-                    field.localType(),
+                    field.wireType(),
                     locals.of(field.component()),
                     Encodings.typeName(field.scalar()));
         } else if (fields.size() > 1) {
@@ -65,7 +65,7 @@ final class FixedReadRun {
         for (FieldModel field : fields) {
             body.statement(
                     "$T $N =$Win.get$L($L)",
-                    field.localType(),
+                    field.wireType(),
                     locals.of(field.component()),
                     Encodings.typeName(field.scalar()),
                     offset == 0 ? "at" : "at + " + offset);

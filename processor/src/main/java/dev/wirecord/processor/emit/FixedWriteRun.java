@@ -65,11 +65,10 @@ final class FixedWriteRun {
     private void put(MethodBody body, boolean isRun) {
         for (FieldModel field : fields) {
             body.statement(
-                    "at = out.$L$L(at, $N.$N())",
+                    "at = out.$L$L(at, $L)",
                     verb(isRun),
                     Encodings.typeName(field.scalar()),
-                    variable,
-                    field.component());
+                    Accessors.wireValue(variable, field));
         }
         fields.clear();
         size = 0;

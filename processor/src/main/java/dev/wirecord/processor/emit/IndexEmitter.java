@@ -63,7 +63,7 @@ public final class IndexEmitter {
     private TypeName keyType() {
         return isComposite()
                 ? index.nestedClass("Key")
-                : keys.get(0).localType().box();
+                : keys.get(0).javaType().withoutAnnotations().box();
     }
 
     private TypeName list() {

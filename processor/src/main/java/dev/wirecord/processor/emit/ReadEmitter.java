@@ -125,8 +125,7 @@ final class ReadEmitter {
                 body.branch(version -> schema.isPositional(version) ? value(field, owner, version, body) : other);
         List<VersionBranch.Group> groups = branch.groups();
         if (branch.isUniform()) {
-            body.statement(
-                    "$T $L =$W$L", field.localType(), local, groups.get(0).code());
+            body.statement("$T $L =$W$L", field.wireType(), local, groups.get(0).code());
         } else if (groups.size() == 2) {
             int first = groups.get(1).code().equals(other) ? 0 : 1;
             VersionBranch.Group chosen = groups.get(first);
@@ -135,20 +134,20 @@ final class ReadEmitter {
             boolean isLong = either.toString().length() > MAX_CONDITIONAL;
             body.statement(
                     isLong ? "$T $L = $L\n? $L\n: $L" : "$T $L = $L ? $L : $L",
-                    field.localType(),
+                    field.wireType(),
                     local,
                     chosen.condition(),
                     operand(chosen.code()),
                     last);
         } else if (Defaults.isStruct(field)) {
-            body.statement("$T $L", field.localType(), local);
+            body.statement("$T $L", field.wireType(), local);
             body.add(body.branch(version -> CodeBlock.of(
                             "$L = $L;\n",
                             local,
                             schema.isPositional(version) ? value(field, owner, version, body) : other))
                     .toStatements());
         } else {
-            body.statement("$T $L = $L", field.localType(), local, other);
+            body.statement("$T $L = $L", field.wireType(), local, other);
             body.add(body.branch(version -> schema.isPositional(version)
                             ? CodeBlock.of("$L = $L;\n", local, value(field, owner, version, body))
                             : CodeBlock.of(""))

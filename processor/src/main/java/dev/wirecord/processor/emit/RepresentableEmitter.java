@@ -63,7 +63,7 @@ final class RepresentableEmitter {
             body.end();
         }
         for (FieldModel field : struct.fields()) {
-            CodeBlock value = CodeBlock.of("$N.$N()", parameter, field.component());
+            CodeBlock value = Accessors.javaValue(parameter, field);
             if (!isUsed(field)) {
                 refuseNull(field, value, body);
             }
@@ -109,7 +109,7 @@ final class RepresentableEmitter {
     private static void refuseUsedNulls(StructModel struct, String parameter, MethodBody body) {
         for (FieldModel field : struct.fields()) {
             if (isUsed(field)) {
-                refuseNull(field, CodeBlock.of("$N.$N()", parameter, field.component()), body);
+                refuseNull(field, Accessors.javaValue(parameter, field), body);
             }
         }
         if (struct.keepsTaggedFields()) {
@@ -126,8 +126,7 @@ final class RepresentableEmitter {
             FieldSchema schema = field.schema();
             if (isRequest && schema.ignorable()) {
                 CodeBlock isDropped = CodeBlock.of(
-                        "out.refusesDrops() && $L",
-                        Defaults.isGiven(field, CodeBlock.of("$N.$N()", parameter, field.component())));
+                        "out.refusesDrops() && $L", Defaults.isGiven(field, Accessors.javaValue(parameter, field)));
                 isAny |= refuse(
                         body, version -> schema.isPresent(version) ? CodeBlock.of("") : isDropped, notInVersion(field));
             }

@@ -78,7 +78,7 @@ final class TaggedReadEmitter {
             if (!declared && versions.stream().anyMatch(field.schema()::isTagged)) {
                 body.statement(
                         "$T $N = $L",
-                        field.localType(),
+                        field.wireType(),
                         locals.of(field.component()),
                         ReadEmitter.initialValue(field, true));
             }

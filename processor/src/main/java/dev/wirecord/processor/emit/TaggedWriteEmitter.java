@@ -78,7 +78,7 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock value(FieldModel field) {
-        return CodeBlock.of("$N.$N()", variable, field.component());
+        return Accessors.wireValue(variable, field);
     }
 
     /** In which versions the field can be written, and when it is. */

@@ -57,7 +57,7 @@ final class WriteEmitter {
             if (span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
                 run.end(body);
             }
-            CodeBlock value = CodeBlock.of("$N.$N()", variable, field.component());
+            CodeBlock value = Accessors.wireValue(variable, field);
             body.add(body.branch(version -> field.schema().isPositional(version)
                             ? positional(field, struct, value, version, body)
                             : CodeBlock.of(""))

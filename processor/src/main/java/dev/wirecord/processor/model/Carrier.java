@@ -1,6 +1,6 @@
 package dev.wirecord.processor.model;
 
-/** The kinds of Java type that hold the values of fields. */
+/** The kinds of wire type: the Java types that read and write methods handle directly. */
 public enum Carrier {
     /** A primitive, {@code String} or {@code UUID}. */
     VALUE,

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.model;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
@@ -11,12 +12,19 @@ import dev.wirecord.schema.ScalarType;
  * @param schema the field
  * @param component the component's name
  * @param javaType the component's type
- * @param carrier the kind of that type
+ * @param conversion how that type maps to the wire type
+ * @param carrier the kind of the wire type
  * @param element for a list the kind of its elements' type, and otherwise the same as {@code carrier}
  * @param struct the struct that is the field's type or element type, or null
  */
 public record FieldModel(
-        FieldSchema schema, String component, TypeName javaType, Carrier carrier, Carrier element, StructModel struct) {
+        FieldSchema schema,
+        String component,
+        TypeName javaType,
+        Conversion conversion,
+        Carrier carrier,
+        Carrier element,
+        StructModel struct) {
 
     /** The type of the value, or of the elements of an array. Null for structs. */
     public ScalarType scalar() {
@@ -24,9 +32,9 @@ public record FieldModel(
         return type instanceof ScalarType scalar ? scalar : null;
     }
 
-    /** The component's type without an annotation: of a local variable, tools see for themselves whether it is null. */
-    public TypeName localType() {
-        return javaType.withoutAnnotations();
+    /** Returns the type that is read and written. It has no annotation: tools infer the nullness of local variables. */
+    public TypeName wireType() {
+        return conversion.wireType();
     }
 
     /** Whether the field is an array. */

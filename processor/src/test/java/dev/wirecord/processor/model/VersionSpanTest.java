@@ -3,6 +3,7 @@ package dev.wirecord.processor.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -21,7 +22,14 @@ class VersionSpanTest {
         FieldSchema schema = FieldSchema.of("Field", new ArrayType(struct.schema()))
                 .versions(versions)
                 .build();
-        return new FieldModel(schema, "field", struct.className(), Carrier.LIST, Carrier.STRUCT, struct);
+        return new FieldModel(
+                schema,
+                "field",
+                struct.className(),
+                new Plain(struct.className()),
+                Carrier.LIST,
+                Carrier.STRUCT,
+                struct);
     }
 
     private static StructModel struct(String name, FieldModel... fields) {
