@@ -23,7 +23,11 @@ final class FailedRead {
     static RuntimeException explain(RuntimeException error, MessageCodec<?> codec, int version, Input in, int start) {
         boolean isPassed = in.remaining() < 0;
         boolean mayBePassed = isPassed || error instanceof IndexOutOfBoundsException;
+        int end = in.offset();
         in.moveTo(start);
+        if (!isPassed && error instanceof ConversionException rejected) {
+            return rejected.whileReading(codec, version, in.copy(), end);
+        }
         if (mayBePassed || error instanceof MalformedMessageException) {
             MalformedMessageException malformed = mayBePassed ? in.brokenOff() : (MalformedMessageException) error;
             Optional<Fault> fault = find(malformed, codec, version, in.copy());

@@ -23,6 +23,9 @@ final class FailedWrite {
     static <T> RuntimeException explain(
             RuntimeException error, MessageCodec<T> codec, int version, ByteWriter out, int start, T message) {
         RuntimeException exact = find(error, codec, version, out, start, message);
+        if (exact instanceof ConversionException rejected) {
+            return rejected.whileWriting(codec, version, message);
+        }
         if (exact instanceof InvalidValueException invalid) {
             return invalid.in(codec.name(), version, path(invalid, invalid.fieldPath(), codec, version, message));
         }

@@ -46,12 +46,10 @@ final class FieldFinder {
      */
     static <T> @Nullable String find(
             RuntimeException error, String field, MessageCodec<T> codec, int version, T value) {
-        WrittenPart written = value == null ? null : WrittenPart.of(codec, value, version);
-        if (written == null) {
+        FieldFinder finder = walk(codec, version, value);
+        if (finder == null) {
             return null;
         }
-        FieldFinder finder = new FieldFinder(codec.schema(), version, written);
-        finder.endsIn(finder.message.body());
         if (field == null) {
             return finder.steps.isEmpty() ? null : finder.path(finder.steps.getLast());
         }
@@ -62,6 +60,22 @@ final class FieldFinder {
             return isFlat ? field : null;
         }
         return finder.path(struct, field);
+    }
+
+    /** Returns the path of a field of the named struct, at whose start writing failed; null if it is not found. */
+    static <T> @Nullable String findIn(String struct, String field, MessageCodec<T> codec, int version, T value) {
+        FieldFinder finder = walk(codec, version, value);
+        return finder == null ? null : finder.path(struct, field);
+    }
+
+    private static <T> @Nullable FieldFinder walk(MessageCodec<T> codec, int version, T value) {
+        WrittenPart written = value == null ? null : WrittenPart.of(codec, value, version);
+        if (written == null) {
+            return null;
+        }
+        FieldFinder finder = new FieldFinder(codec.schema(), version, written);
+        finder.endsIn(finder.message.body());
+        return finder;
     }
 
     /** The struct whose values were refused, empty for the message itself; null when the codec was not generated. */

@@ -1,0 +1,71 @@
+package dev.wirecord.codec;
+
+import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.io.ByteReader;
+import dev.wirecord.walk.Fault;
+import dev.wirecord.walk.RejectedField;
+import java.util.Objects;
+
+/**
+ * Carries a failed conversion from generated code to {@link MessageCodec}, which replaces it with an exception that has
+ * the full field path. Conversions run before a struct is written and after it is read, so the position identifies it.
+ */
+final class ConversionException extends KafkaCodecException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String struct;
+    private final String field;
+    private final String element;
+
+    private ConversionException(String struct, String field, String element, Throwable cause) {
+        super(struct + "." + field + element + ": " + reason(cause));
+        this.struct = struct;
+        this.field = field;
+        this.element = element;
+        initCause(cause);
+    }
+
+    /** Creates an exception for a part of a field that is not known yet, such as {@code [3].key}. */
+    static RuntimeException inElement(String element, Throwable cause) {
+        return new ConversionException("", "", element, unwrap(cause));
+    }
+
+    static RuntimeException inField(String struct, String field, Throwable cause) {
+        String element = cause instanceof ConversionException inner ? inner.element : "";
+        return new ConversionException(struct, field, element, unwrap(cause));
+    }
+
+    static Throwable unwrap(Throwable error) {
+        return error instanceof ConversionException ? Objects.requireNonNull(error.getCause()) : error;
+    }
+
+    static String reason(Throwable cause) {
+        return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
+    }
+
+    /**
+     * Creates the exception for a failed read.
+     *
+     * @param again a reader at the start of the message
+     * @param end the offset at which the codec stopped
+     */
+    RuntimeException whileReading(MessageCodec<?> codec, int version, ByteReader again, int end) {
+        Fault fault = RejectedField.find(
+                codec.schema(),
+                version,
+                again,
+                new RejectedField.Rejection(struct, field, element, end, reason(unwrap(this)), unwrap(this)));
+        return fault.error().in(codec.name(), version, fault.path());
+    }
+
+    /** Creates the exception for a failed write. */
+    <T> RuntimeException whileWriting(MessageCodec<T> codec, int version, T message) {
+        String own = field + element;
+        String path = struct.equals(codec.name()) ? own : FieldFinder.findIn(struct, own, codec, version, message);
+        InvalidValueException error = new InvalidValueException(reason(unwrap(this)));
+        error.initCause(getCause());
+        return error.in(codec.name(), version, path == null ? own : path);
+    }
+}
