@@ -34,7 +34,11 @@ public @interface KafkaField {
      */
     String tagged() default "";
 
-    /** The field's tag. The tags of a struct run from 0 without gaps; -1 means that the field has no tag. */
+    /**
+     * The field's tag. The tags of a struct run from 0 without gaps; -1 means that the field has no tag.
+     *
+     * @see KafkaRetired
+     */
     int tag() default -1;
 
     /** The versions in which the field may be null. Numbers, booleans and UUIDs never can. */
@@ -43,7 +47,7 @@ public @interface KafkaField {
     /**
      * The field's value when it is absent, written as in Kafka's schemas: {@code "true"}, {@code "-1"}, {@code
      * "0x7fffffff"}, any text for a string, {@code "null"} for a field that can be null. If not set, the default is
-     * zero, empty or, for records, null.
+     * zero, empty or, for records, null. An enum takes the name of a constant, and a time takes ISO-8601 text.
      */
     String defaultValue() default "";
 
@@ -61,4 +65,18 @@ public @interface KafkaField {
 
     /** The field's name in Kafka's schemas; by default the component's name with a capital first letter. */
     String name() default "";
+
+    /**
+     * Returns the wire value that stands for an empty optional, such as {@code "-1"}. It applies to optional numbers,
+     * booleans, UUIDs, enums and times, which are otherwise encoded as a nullable struct. It is also the field's default,
+     * and cannot be written as a present value.
+     */
+    String absent() default "";
+
+    /**
+     * Returns a class with the methods {@code static W toWire(T)} and {@code static T fromWire(W)}. {@code T} is the
+     * component's type or a type argument in it, and {@code W} is any supported type. The methods never receive null and
+     * must not return it. They must be thread-safe and free of side effects, because one encode can call them repeatedly.
+     */
+    Class<?> adapter() default void.class;
 }

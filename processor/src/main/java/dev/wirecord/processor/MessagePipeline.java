@@ -34,8 +34,8 @@ final class MessagePipeline {
         if (!isRecord(type, KafkaMessage.class, "message")) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, diagnostics);
-        declaration = reader.readMessage(type);
+        DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
+        declaration = reader.readMessage();
         unresolved = reader.isUnresolved();
         if (!unresolved) {
             MessageChecks.check(declaration, diagnostics);
@@ -48,8 +48,8 @@ final class MessagePipeline {
         if (!isRecord(type, KafkaStruct.class, "struct")) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, diagnostics);
-        StructDeclaration struct = reader.readStruct(type);
+        DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
+        StructDeclaration struct = reader.readStruct();
         unresolved = reader.isUnresolved();
         if (!unresolved) {
             MessageChecks.check(struct, diagnostics);

@@ -1,9 +1,13 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEnum;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.annotation.KafkaValue;
 import dev.wirecord.processor.declaration.Nullness;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -24,6 +28,10 @@ final class OtherProcessors {
             KafkaStruct.class.getName(),
             KafkaField.class.getName(),
             KafkaSchemas.class.getName(),
+            KafkaCode.class.getName(),
+            KafkaEnum.class.getName(),
+            KafkaUnknown.class.getName(),
+            KafkaValue.class.getName(),
             Generated.class.getName(),
             Nullness.NULL_MARKED,
             Nullness.NULL_UNMARKED);

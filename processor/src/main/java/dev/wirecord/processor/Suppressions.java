@@ -1,11 +1,15 @@
 package dev.wirecord.processor;
 
 import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.declaration.Nullness;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -23,7 +27,8 @@ final class Suppressions {
     /** Lets a generated class name the given records. */
     TypeSpec.Builder add(TypeSpec.Builder type, Collection<StructModel> named) {
         List<TypeElement> records = named.stream()
-                .map(struct -> elements.getTypeElement(struct.className().canonicalName()))
+                .flatMap(Suppressions::classes)
+                .map(name -> elements.getTypeElement(name.canonicalName()))
                 .toList();
         List<String> warnings = new ArrayList<>();
         if (records.stream().anyMatch(this::isDeprecated)) {
@@ -34,12 +39,24 @@ final class Suppressions {
             // A public class with a method whose type other modules cannot access.
             warnings.add("exports");
         }
+        boolean converts =
+                named.stream().flatMap(struct -> struct.fields().stream()).anyMatch(FieldModel::isConverted);
+        if (converts && records.stream().anyMatch(Nullness::isMarked)) {
+            // Whether a wire value is null depends on the version, which nullness checkers cannot follow.
+            warnings.addAll(List.of("NullAway", "nullness"));
+        }
         if (!warnings.isEmpty()) {
             AnnotationSpec.Builder annotation = AnnotationSpec.builder(SuppressWarnings.class);
             warnings.forEach(warning -> annotation.addMember("value", "$S", warning));
             type.addAnnotation(annotation.build());
         }
         return type;
+    }
+
+    private static Stream<ClassName> classes(StructModel struct) {
+        Stream<ClassName> converted =
+                struct.fields().stream().flatMap(field -> field.conversion().userClasses().stream());
+        return struct.synthetic() ? converted : Stream.concat(Stream.of(struct.className()), converted);
     }
 
     private boolean isDeprecated(TypeElement record) {

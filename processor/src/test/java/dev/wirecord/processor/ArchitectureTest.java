@@ -32,7 +32,7 @@ class ArchitectureTest {
         "declaration, annotation schema processor.conversion processor.model processor.diagnostic",
         "check,       annotation schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "schemas,     annotation schema processor.declaration processor.model processor.diagnostic",
-        "conversion,  schema",
+        "conversion,  conversation schema",
         "model,       schema processor.conversion",
         "emit,        annotation schema codec processor.conversion processor.model",
         "lock,        schema processor.declaration processor.conversion processor.model processor.diagnostic",

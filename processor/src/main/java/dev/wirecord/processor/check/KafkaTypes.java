@@ -42,7 +42,7 @@ final class KafkaTypes {
     /** Whether Kafka has a null for the field's type. */
     static boolean canBeNull(FieldDeclaration field) {
         ScalarType scalar = scalar(field);
-        return isArray(field) || scalar == null || scalar.canBeNull();
+        return !field.type().name().isPrimitive() && (isArray(field) || scalar == null || scalar.canBeNull());
     }
 
     /** The name of the struct that the field is or has as elements. */

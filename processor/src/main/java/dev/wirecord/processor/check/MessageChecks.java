@@ -19,7 +19,8 @@ public final class MessageChecks {
             new FlexibleOverrideCheck(),
             new TagCheck(),
             new NullabilityCheck(),
-            new DefaultCheck());
+            new DefaultCheck(),
+            new ConversionCheck());
 
     private MessageChecks() {}
 

@@ -78,7 +78,8 @@ public final class ModelFactory {
                 .map(FieldDeclaration::component)
                 .findFirst()
                 .orElse(null);
-        return new StructModel(schema, struct.common(), struct.className(), fields, components, taggedFields);
+        return new StructModel(
+                schema, struct.common(), struct.className(), fields, components, taggedFields, struct.synthetic());
     }
 
     private FieldModel fieldModel(FieldDeclaration field, StructDeclaration owner) {

@@ -1,8 +1,17 @@
 package dev.wirecord.processor.conversion;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.schema.FieldSchema;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Maps a Java type to a wire type: a type that the read and write methods handle directly. */
+/**
+ * Maps a Java type to a wire type: a type that the read and write methods handle directly. Conversions nest as their types
+ * do. The expressions that they emit have no side effects, and reject a value with an unchecked exception.
+ */
 public interface Conversion {
 
     /** Returns the type that the program uses. */
@@ -10,4 +19,44 @@ public interface Conversion {
 
     /** Returns the type that is read and written. */
     TypeName wireType();
+
+    /** Emits an expression that converts {@code value}, which is not null. */
+    CodeBlock toWire(CodeBlock value, CodeScope scope);
+
+    /** Emits an expression that converts {@code wire}, which is null only for an {@linkplain #emptyText optional}. */
+    CodeBlock fromWire(CodeBlock wire, CodeScope scope);
+
+    /** Emits the Java value of a field's default. It names no synthetic struct, because builders cannot access those. */
+    default CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
+        return fromWire(wire, scope);
+    }
+
+    /**
+     * Translates a {@code defaultValue} or {@code absent} attribute to the text in the schema.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message says what is valid
+     */
+    default String wireText(String text) {
+        return text;
+    }
+
+    /** Returns why the schema default {@code text}, null if there is none, has no Java value; empty if it has one. */
+    default Optional<String> whyNoDefault(@Nullable String text) {
+        return Optional.empty();
+    }
+
+    /** Returns the schema text of an empty optional, {@code "null"} or the {@code absent} value; empty for other types. */
+    default Optional<String> emptyText() {
+        return Optional.empty();
+    }
+
+    /** Returns what the wire value means beyond its Kafka type. */
+    default Meaning meaning() {
+        return Meaning.NONE;
+    }
+
+    /** Returns the program's classes that the emitted code names. */
+    default List<ClassName> userClasses() {
+        return List.of();
+    }
 }

@@ -1,12 +1,28 @@
 package dev.wirecord.processor.conversion;
 
+import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 
-/** A type that is encoded as it is. */
-public record Plain(TypeName javaType) implements Conversion {
+/** A type that is encoded as it is. In a synthetic struct, it keeps the meaning of a value that is already converted. */
+public record Plain(TypeName javaType, Meaning meaning) implements Conversion {
+
+    /** Creates the conversion of a plain value. */
+    public Plain(TypeName javaType) {
+        this(javaType, Meaning.NONE);
+    }
 
     @Override
     public TypeName wireType() {
         return javaType;
+    }
+
+    @Override
+    public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        return value;
+    }
+
+    @Override
+    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        return wire;
     }
 }

@@ -4,12 +4,14 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeMirror;
 
 /** Reads the values of one annotation, or of its absence, and remembers where each of them stands. */
 public final class AnnotationReader {
@@ -30,6 +32,11 @@ public final class AnnotationReader {
                 return new AnnotationReader(element, mirror);
             }
         }
+        return none(element);
+    }
+
+    /** Returns a reader in which every value is absent. */
+    static AnnotationReader none(Element element) {
         return new AnnotationReader(element, null);
     }
 
@@ -80,6 +87,23 @@ public final class AnnotationReader {
         }
         String constant = ((VariableElement) value.getValue()).getSimpleName().toString();
         return located(value, Enum.valueOf(absent.getDeclaringClass(), constant));
+    }
+
+    /** Returns a class literal; empty if none was written. */
+    Optional<Located<TypeMirror>> type(String name) {
+        AnnotationValue value = written(name);
+        return value != null && value.getValue() instanceof TypeMirror type
+                ? Optional.of(located(value, type))
+                : Optional.empty();
+    }
+
+    /** Returns the names of the attributes that were written. */
+    List<String> attributes() {
+        return mirror == null
+                ? List.of()
+                : mirror.getElementValues().keySet().stream()
+                        .map(each -> each.getSimpleName().toString())
+                        .toList();
     }
 
     /** Texts in braces, or {@code absent} where none were written. */

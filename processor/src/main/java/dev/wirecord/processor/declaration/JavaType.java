@@ -5,7 +5,6 @@ import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.ScalarType;
-import javax.lang.model.element.TypeElement;
 
 /**
  * What a component's Java type says about the field.
@@ -15,7 +14,7 @@ import javax.lang.model.element.TypeElement;
  * @param carrier the kind of type; {@link Carrier#NONE} for one that Kafka has no encoding for
  * @param element for a list the kind of its elements' type, and otherwise the same as {@code carrier}
  * @param scalar the Kafka type of the value or of the elements; null for records and for what has no encoding
- * @param struct the record that is the type or the element type; null for others
+ * @param struct the struct that is the wire type or its element type; null for others, and for one that contains itself
  * @param hint for a type without an encoding, what to use instead; null for others
  * @param unresolved whether the type does not exist, or not yet: another processor may write it in this round
  */
@@ -25,7 +24,7 @@ public record JavaType(
         Carrier carrier,
         Carrier element,
         ScalarType scalar,
-        TypeElement struct,
+        StructDeclaration struct,
         String hint,
         boolean unresolved) {
 
@@ -35,7 +34,7 @@ public record JavaType(
     }
 
     /** A record. */
-    public static JavaType struct(TypeName name, TypeElement struct) {
+    public static JavaType struct(TypeName name, StructDeclaration struct) {
         return new JavaType(name, new Plain(name), Carrier.STRUCT, Carrier.STRUCT, null, struct, null, false);
     }
 
@@ -57,6 +56,42 @@ public record JavaType(
     /** The same type under another name: the one that says whether it may be null. */
     JavaType named(TypeName other) {
         return new JavaType(other, conversion, carrier, element, scalar, struct, hint, unresolved);
+    }
+
+    /** Returns a Java type that is converted to this one's wire type. */
+    JavaType convertedBy(Conversion outer) {
+        return new JavaType(outer.javaType(), outer, carrier, element, scalar, struct, hint, unresolved);
+    }
+
+    /** Returns the wire type as a type of its own, for a field of a synthetic struct. */
+    JavaType wireSide() {
+        return convertedBy(new Plain(conversion.wireType(), conversion.meaning()));
+    }
+
+    /** Returns the result for a type that contains this unsupported one. */
+    JavaType within(TypeName outer) {
+        return unresolved
+                ? unresolved(outer)
+                : unsupported(
+                        outer,
+                        hint == null || hint.contains(" in place of ") || hint.startsWith(TypeHints.ADAPTER)
+                                ? hint
+                                : hint + " in place of " + TypeNames.simple(name));
+    }
+
+    /** Returns whether the type has an encoding. */
+    boolean isSupported() {
+        return carrier != Carrier.NONE;
+    }
+
+    /** Returns whether the type is an optional, or wraps one. */
+    public boolean isOptional() {
+        return conversion.emptyText().isPresent();
+    }
+
+    /** Returns whether Kafka has no null for the wire type. */
+    boolean isFixedSize() {
+        return carrier == Carrier.VALUE && scalar.isFixedSize();
     }
 
     /** Whether the type says, with an annotation, that it may be null. */

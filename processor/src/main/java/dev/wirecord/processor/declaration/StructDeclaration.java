@@ -18,6 +18,7 @@ import javax.lang.model.element.TypeElement;
  * @param common whether fields may use it after its last version, or in none
  * @param components all components in order, {@code TaggedFields} among them
  * @param about the documentation of the record
+ * @param synthetic whether the processor made the struct for a Java type; its record is private to the codec
  */
 public record StructDeclaration(
         TypeElement element,
@@ -27,7 +28,8 @@ public record StructDeclaration(
         Located<String> versions,
         boolean common,
         List<FieldDeclaration> components,
-        String about) {
+        String about,
+        boolean synthetic) {
 
     /** Hashes the name alone: all fields, and theirs in turn, would take a sixth of the time to compile. */
     @Override

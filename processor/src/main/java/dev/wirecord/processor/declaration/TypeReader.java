@@ -1,175 +1,199 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.annotation.KafkaValue;
+import dev.wirecord.processor.conversion.Conversion;
+import dev.wirecord.processor.conversion.ErrorConversion;
+import dev.wirecord.processor.conversion.FloatConversion;
+import dev.wirecord.processor.conversion.Plain;
+import dev.wirecord.processor.conversion.TimeConversion;
+import dev.wirecord.processor.diagnostic.Located;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.ScalarType;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.type.WildcardType;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the Java type of a component into what it says about the field. */
 final class TypeReader {
 
-    private static final String STRING = "java.lang.String";
-    private static final String UUID = "java.util.UUID";
-    private static final String LIST = "java.util.List";
-    private static final String BYTE_BUFFER = "java.nio.ByteBuffer";
-    private static final String RECORDS = "dev.wirecord.record.Records";
-    private static final String TAGGED_FIELDS = "dev.wirecord.type.TaggedFields";
+    private static final Map<TypeName, ScalarType> PRIMITIVES = Map.of(
+            TypeName.BOOLEAN, ScalarType.BOOL,
+            TypeName.BYTE, ScalarType.INT8,
+            TypeName.SHORT, ScalarType.INT16,
+            TypeName.INT, ScalarType.INT32,
+            TypeName.LONG, ScalarType.INT64,
+            TypeName.DOUBLE, ScalarType.FLOAT64);
 
-    private static final Map<TypeKind, ScalarType> PRIMITIVES = Map.of(
-            TypeKind.BOOLEAN, ScalarType.BOOL,
-            TypeKind.BYTE, ScalarType.INT8,
-            TypeKind.SHORT, ScalarType.INT16,
-            TypeKind.INT, ScalarType.INT32,
-            TypeKind.LONG, ScalarType.INT64,
-            TypeKind.DOUBLE, ScalarType.FLOAT64);
+    private final ReadContext context;
+    private final SyntheticStructs synthetic;
+    private final BiFunction<TypeElement, SourceAnchor, JavaType> records;
+    private final @Nullable AdapterReader adapter;
 
-    private static final Map<String, ScalarType> BOXES = Map.of(
-            "java.lang.Boolean", ScalarType.BOOL,
-            "java.lang.Byte", ScalarType.INT8,
-            "java.lang.Short", ScalarType.INT16,
-            "java.lang.Integer", ScalarType.INT32,
-            "java.lang.Long", ScalarType.INT64,
-            "java.lang.Double", ScalarType.FLOAT64);
+    /**
+     * Creates a reader.
+     *
+     * @param records reads a record as a struct, given the field that uses it
+     * @param adapter the adapter that applies to the types that are read, if any
+     */
+    TypeReader(
+            ReadContext context,
+            SyntheticStructs synthetic,
+            BiFunction<TypeElement, SourceAnchor, JavaType> records,
+            @Nullable AdapterReader adapter) {
+        this.context = context;
+        this.synthetic = synthetic;
+        this.records = records;
+        this.adapter = adapter;
+    }
 
-    private static final String OPTIONAL_HINT = "the type itself with `nullable`";
+    /** Calls {@code reader} with a type reader that applies the adapter of a component, and no other. */
+    JavaType withAdapter(AnnotationReader component, TypeMirror type, Function<TypeReader, JavaType> reader) {
+        TypeReader plain = new TypeReader(context, synthetic, records, null);
+        Optional<Located<TypeMirror>> named =
+                component.type("adapter").filter(each -> each.value().getKind() != TypeKind.VOID);
+        if (named.isEmpty()) {
+            return reader.apply(plain);
+        }
+        AdapterReader own = new AdapterReader(context, named.get(), plain);
+        return own.requireMatch(type)
+                ? reader.apply(new TypeReader(context, synthetic, records, own))
+                : JavaType.unsupported(TypeName.get(type), null);
+    }
 
-    private static final String ONE_COMPONENT = "a record with one component, ";
-
-    // What people reach for first, and what Kafka has in its place.
-    private static final Map<String, String> HINTS = Map.of(
-            "java.util.Map", "List of a record with a key and a value",
-            "java.util.Set", "List",
-            "java.util.Collection", "List",
-            "java.util.Optional", OPTIONAL_HINT,
-            "java.time.Instant", "long with milliseconds",
-            "java.time.Duration", "int or long with milliseconds",
-            "float", "double",
-            "java.lang.Float", "Double",
-            "char", "String");
-
-    private static final String ENUM_HINT = "byte, short or int with the number of the constant";
-
-    private static final String ANY_HINT =
-            "a primitive, String, UUID, ByteBuffer, byte[], Records, a record, or a List of these";
-
-    private TypeReader() {}
-
-    static JavaType read(TypeMirror type) {
-        ScalarType primitive = PRIMITIVES.get(type.getKind());
-        if (primitive != null) {
-            return JavaType.of(name(type), Carrier.VALUE, primitive);
+    /** Reads the type of a component. */
+    JavaType read(TypeMirror type, TypeUse use) {
+        TypeName name = TypeName.get(type);
+        if (context.noteUnresolved(type)) {
+            return JavaType.unresolved(name);
+        }
+        if (adapter != null && adapter.matches(type)) {
+            return adapter.read(type, use);
         }
         return switch (type.getKind()) {
-            case ARRAY -> array((ArrayType) type);
-            case ERROR -> JavaType.unresolved(name(type));
-            case DECLARED -> declared((DeclaredType) type);
-            default -> unsupported(type);
+            case ARRAY -> array((ArrayType) type, use);
+            case DECLARED -> declared((DeclaredType) type, use);
+            default -> primitive(name).orElseGet(() -> unsupported(type));
         };
     }
 
-    private static JavaType array(ArrayType type) {
-        ScalarType element = PRIMITIVES.get(type.getComponentType().getKind());
+    /** Reads a type inside another, where a boxed primitive is never null and stands for the primitive. */
+    JavaType readNested(TypeMirror type, TypeUse use) {
+        TypeName name = TypeName.get(type);
+        if (name.isBoxedPrimitive() && (adapter == null || !adapter.matches(type))) {
+            return primitive(name.unbox()).orElseGet(() -> unsupported(type));
+        }
+        JavaType nested = read(type, use);
+        return nested.carrier() == Carrier.TAGGED_FIELDS
+                ? JavaType.unsupported(name, TypeHints.wrapInRecord(nested))
+                : nested;
+    }
+
+    private static Optional<JavaType> primitive(TypeName name) {
+        if (name.equals(TypeName.FLOAT)) {
+            return Optional.of(scalar(new FloatConversion()));
+        }
+        return PRIMITIVES.containsKey(name) ? Optional.of(scalar(new Plain(name))) : Optional.empty();
+    }
+
+    /** Returns the type for a conversion whose wire type is a primitive. */
+    static JavaType scalar(Conversion conversion) {
+        return JavaType.of(conversion.wireType(), Carrier.VALUE, PRIMITIVES.get(conversion.wireType()))
+                .convertedBy(conversion);
+    }
+
+    private JavaType array(ArrayType type, TypeUse use) {
+        TypeName name = TypeName.get(type);
+        TypeName component = TypeName.get(type.getComponentType());
+        ScalarType element = PRIMITIVES.get(component);
         if (element == ScalarType.INT8) {
-            return JavaType.of(name(type), Carrier.BYTE_ARRAY, ScalarType.BYTES);
+            return JavaType.of(name, Carrier.BYTE_ARRAY, ScalarType.BYTES);
         }
         if (element != null) {
-            return JavaType.of(name(type), Carrier.PRIMITIVE_ARRAY, element);
+            return JavaType.of(name, Carrier.PRIMITIVE_ARRAY, element);
         }
-        JavaType single = read(type.getComponentType());
-        return switch (single.carrier()) {
-            case VALUE, BYTE_BUFFER, BYTE_ARRAY, STRUCT ->
-                JavaType.unsupported(name(type), "List<" + simple(type.getComponentType()) + ">");
-            case NONE -> single.unresolved() ? JavaType.unresolved(name(type)) : notAnElement(type, single);
-            default -> notAnElement(type, single);
+        JavaType asList = CollectionTypes.list(name, readNested(type.getComponentType(), use));
+        return asList.unresolved()
+                ? asList
+                : JavaType.unsupported(
+                        name,
+                        "List<" + TypeNames.simple(component.box()) + ">"
+                                + (asList.hint() == null ? "" : " with " + asList.hint()));
+    }
+
+    private JavaType declared(DeclaredType type, TypeUse use) {
+        TypeName name = TypeName.get(type);
+        return switch (TypeNames.qualified(type)) {
+            case "java.lang.String" -> JavaType.of(name, Carrier.VALUE, ScalarType.STRING);
+            case "java.util.UUID" -> JavaType.of(name, Carrier.VALUE, ScalarType.UUID);
+            case "java.nio.ByteBuffer" -> JavaType.of(name, Carrier.BYTE_BUFFER, ScalarType.BYTES);
+            case "dev.wirecord.record.Records" -> JavaType.of(name, Carrier.RECORDS, ScalarType.RECORDS);
+            case "dev.wirecord.type.TaggedFields" -> JavaType.of(name, Carrier.TAGGED_FIELDS, null);
+            case "dev.wirecord.conversation.KafkaError" -> scalar(new ErrorConversion());
+            case "java.time.Instant" -> scalar(TimeConversion.INSTANT);
+            case "java.time.Duration" -> scalar(TimeConversion.DURATION);
+            case "java.time.LocalDate" -> scalar(TimeConversion.DATE);
+            case "java.math.BigDecimal" -> synthetic.decimal(use);
+            case "java.util.OptionalInt" -> optional(name, scalar(new Plain(TypeName.INT)), use);
+            case "java.util.OptionalLong" -> optional(name, scalar(new Plain(TypeName.LONG)), use);
+            case "java.util.OptionalDouble" -> optional(name, scalar(new Plain(TypeName.DOUBLE)), use);
+            case "java.util.Optional" -> generic(type, use, value -> optional(name, value, use));
+            case "java.util.List" -> generic(type, use, element -> CollectionTypes.list(name, element));
+            case "java.util.Set" -> generic(type, use, element -> CollectionTypes.set(name, element));
+            case "java.util.Map" ->
+                generic(
+                        type,
+                        use.part("Key"),
+                        key -> CollectionTypes.map(
+                                name,
+                                key,
+                                readNested(type.getTypeArguments().get(1), use.part("Value")),
+                                use,
+                                synthetic));
+            default -> userType(type, use);
         };
     }
 
-    private static JavaType declared(DeclaredType type) {
+    /** Reads a generic type, given its first type argument. */
+    private JavaType generic(DeclaredType type, TypeUse use, UnaryOperator<JavaType> reader) {
+        return type.getTypeArguments().isEmpty()
+                ? JavaType.unsupported(TypeName.get(type), TypeNames.simple(type) + " with the type of its elements")
+                : reader.apply(readNested(type.getTypeArguments().get(0), use));
+    }
+
+    private JavaType optional(TypeName name, JavaType value, TypeUse use) {
+        return new OptionalReader(context, synthetic, use).read(name, value);
+    }
+
+    private JavaType userType(DeclaredType type, TypeUse use) {
         TypeElement element = (TypeElement) type.asElement();
-        TypeName name = name(type);
-        return switch (element.getQualifiedName().toString()) {
-            case STRING -> JavaType.of(name, Carrier.VALUE, ScalarType.STRING);
-            case UUID -> JavaType.of(name, Carrier.VALUE, ScalarType.UUID);
-            case BYTE_BUFFER -> JavaType.of(name, Carrier.BYTE_BUFFER, ScalarType.BYTES);
-            case RECORDS -> JavaType.of(name, Carrier.RECORDS, ScalarType.RECORDS);
-            case TAGGED_FIELDS -> JavaType.of(name, Carrier.TAGGED_FIELDS, null);
-            case LIST -> list(type);
-            default -> element.getKind() == ElementKind.RECORD ? JavaType.struct(name, element) : unsupported(type);
-        };
-    }
-
-    private static JavaType list(DeclaredType type) {
-        List<? extends TypeMirror> arguments = type.getTypeArguments();
-        if (arguments.size() != 1) {
-            return JavaType.unsupported(name(type), "List with the type of its elements");
+        if (element.getKind() == ElementKind.ENUM) {
+            return new EnumReader(context, element).read(use);
         }
-        TypeMirror argument = arguments.get(0);
-        if (argument instanceof WildcardType wildcard && wildcard.getExtendsBound() != null) {
-            return JavaType.unsupported(name(type), "List<" + simple(wildcard.getExtendsBound()) + ">");
+        if (SealedReader.isSealedInterface(element)) {
+            return synthetic.shared(
+                    TypeName.get(type),
+                    () -> new SealedReader(context, element).read(use.part(""), synthetic, records));
         }
-        ScalarType box = BOXES.get(qualifiedName(argument));
-        JavaType element = box != null ? JavaType.of(name(argument), Carrier.VALUE, box) : read(argument);
-        return switch (element.carrier()) {
-            case VALUE, BYTE_BUFFER, BYTE_ARRAY, STRUCT -> JavaType.list(name(type), element);
-            case NONE -> element.unresolved() ? JavaType.unresolved(name(type)) : notAnElement(type, element);
-            default -> notAnElement(type, element);
-        };
-    }
-
-    private static JavaType notAnElement(TypeMirror list, JavaType element) {
-        String hint = element.hint();
-        if (hint == null) {
-            hint = ONE_COMPONENT + simple(element.name());
-        } else if (hint.equals(ANY_HINT)) {
-            hint = "numbers, Booleans, Strings, UUIDs, ByteBuffers, byte arrays or records";
-        } else if (hint.startsWith("List") || hint.equals(OPTIONAL_HINT)) {
-            // Elements are neither lists nor null.
-            hint = ONE_COMPONENT + hint;
+        if (element.getKind() != ElementKind.RECORD) {
+            return unsupported(type);
         }
-        return JavaType.unsupported(
-                name(list),
-                switch (hint) {
-                    case "double" -> "double[]";
-                    case "Double", "String" -> "List<" + hint + ">";
-                    default -> "List of " + hint;
-                });
+        return context.annotation(element, KafkaValue.class).isPresent()
+                ? new WrapperReader(context, element).read(use, this)
+                : records.apply(element, use.anchor());
     }
 
     private static JavaType unsupported(TypeMirror type) {
-        String qualified = qualifiedName(type);
-        ScalarType box = BOXES.get(qualified);
-        if (box != null) {
-            return JavaType.unsupported(name(type), name(type).unbox().toString());
-        }
-        boolean isEnum =
-                type instanceof DeclaredType declared && declared.asElement().getKind() == ElementKind.ENUM;
-        return JavaType.unsupported(name(type), isEnum ? ENUM_HINT : HINTS.getOrDefault(qualified, ANY_HINT));
-    }
-
-    /** The name without type arguments and annotations. */
-    private static String qualifiedName(TypeMirror type) {
-        return type instanceof DeclaredType declared
-                ? ((TypeElement) declared.asElement()).getQualifiedName().toString()
-                : type.toString();
-    }
-
-    private static String simple(TypeMirror type) {
-        return simple(name(type));
-    }
-
-    private static String simple(TypeName name) {
-        return name.toString().replaceAll("\\b[a-z]\\w*\\.", "");
-    }
-
-    private static TypeName name(TypeMirror type) {
-        return TypeName.get(type);
+        return JavaType.unsupported(TypeName.get(type), TypeHints.forType(type));
     }
 }

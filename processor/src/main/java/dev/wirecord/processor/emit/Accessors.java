@@ -1,20 +1,170 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.CodeScope;
+import dev.wirecord.processor.conversion.OptionalConversion;
+import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.FieldModel;
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.StructModel;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Emits the expressions through which a codec gets the value of a field from a record. */
+/**
+ * Emits the expressions through which a codec moves the value of a field out of a record and into one. A converted field
+ * gets methods that name it if its conversion fails.
+ *
+ * <p>All fields of a struct are converted before its first byte is written, and after its last byte is read. The runtime
+ * relies on this to find the field path.
+ */
 final class Accessors {
 
-    private Accessors() {}
+    private static final CodeBlock VALUE = CodeBlock.of("value");
+
+    private final MethodNames names;
+    private final IdentityHashMap<FieldModel, StructModel> owners = new IdentityHashMap<>();
+    private final HelperMethods fieldMethods = new HelperMethods(List.of());
+    private final HelperMethods typeMethods = new HelperMethods(List.of());
+
+    Accessors(MessageModel message, MethodNames names) {
+        this.names = names;
+        message.structs().forEach(struct -> struct.fields().forEach(field -> owners.put(field, struct)));
+    }
 
     /** Returns the component's value. */
     static CodeBlock javaValue(String record, FieldModel field) {
         return CodeBlock.of("$N.$N()", record, field.component());
     }
 
-    /** Returns the value that a write method encodes. */
+    /** Returns the value that a write method encodes: the component, or the variable that {@link #convert} declared. */
     static CodeBlock wireValue(String record, FieldModel field) {
-        return javaValue(record, field);
+        if (!field.isConverted()) {
+            return javaValue(record, field);
+        }
+        String local = "wire" + MethodNames.capitalised(field.schema().name());
+        return CodeBlock.of("$N", local.equals(record) ? local + "_" : local);
+    }
+
+    /** Declares the wire values of a struct's converted fields. A value that the version drops is not converted. */
+    void convert(StructModel struct, MethodBody body) {
+        String record = names.variable(struct);
+        for (FieldModel field :
+                struct.fields().stream().filter(FieldModel::isConverted).toList()) {
+            VersionBranch branch =
+                    body.branch(version -> CodeBlock.of(field.schema().isPresent(version) ? "present" : ""));
+            branch.groups().stream().filter(group -> !group.code().isEmpty()).forEach(group -> {
+                CodeBlock wire = toWire(field, javaValue(record, field));
+                Object unused = field.wireType().isPrimitive() ? Defaults.value(field) : "null";
+                body.statement(
+                        "$T $L =$W$L",
+                        field.wireType(),
+                        wireValue(record, field),
+                        branch.isUniform() ? wire : CodeBlock.of("$L ? $L : $L", group.condition(), wire, unused));
+            });
+        }
+    }
+
+    private CodeBlock toWire(FieldModel field, CodeBlock value) {
+        return call(
+                "encode",
+                field,
+                field.wireType(),
+                field.javaType(),
+                converting(field, field.conversion().toWire(VALUE, typeMethods)),
+                value);
+    }
+
+    /** Returns the constructor argument for a wire value. */
+    CodeBlock fromWire(FieldModel field, CodeBlock wire) {
+        return field.isConverted()
+                ? call(
+                        "decode",
+                        field,
+                        field.javaType(),
+                        field.wireType(),
+                        converting(field, field.conversion().fromWire(VALUE, typeMethods)),
+                        wire)
+                : wire;
+    }
+
+    /** Returns the constructor argument for a field that is absent. */
+    CodeBlock defaultArgument(FieldModel field) {
+        return fromWire(field, Defaults.value(field));
+    }
+
+    private CodeBlock converting(FieldModel field, CodeBlock converted) {
+        return HelperMethods.guarded(
+                HelperMethods.returning(
+                        canBeNull(field) ? CodeBlock.of("value == null ? null$W: $L", converted) : converted),
+                CodeBlock.of(
+                        "throw $T.rejected($S, $S, e)",
+                        CodeScope.CONVERSIONS,
+                        owner(field).schema().name(),
+                        MethodNames.uncapitalised(field.schema().name())));
+    }
+
+    private static boolean canBeNull(FieldModel field) {
+        return !field.javaNullable().isNone() || field.isJavaNullByDefault();
+    }
+
+    /** Returns the condition that a component's wire value is the field's default. */
+    CodeBlock isDefault(FieldModel field, CodeBlock value) {
+        if (!field.isConverted() || field.isJavaNullByDefault()) {
+            return Defaults.isDefault(field, value);
+        }
+        CodeBlock matches;
+        if (field.conversion() instanceof OptionalConversion
+                || (field.isArray() && !(field.conversion() instanceof UserConversion))) {
+            matches = CodeBlock.of("$L.isEmpty()", value);
+        } else {
+            CodeBlock compare = CodeBlock.builder()
+                    .addStatement("$T wire = $L", field.wireType(), toWire(field, VALUE))
+                    .add(HelperMethods.returning(Defaults.isDefault(field, CodeBlock.of("wire"))))
+                    .build();
+            // A value without a wire value is not the default. Writing it reports the error at the right position.
+            matches = call(
+                    "matchesDefault",
+                    field,
+                    TypeName.BOOLEAN,
+                    field.javaType(),
+                    HelperMethods.guarded(compare, CodeBlock.of("return false")),
+                    value);
+        }
+        return field.isPrimitive() ? matches : CodeBlock.of("$L != null && $L", value, matches);
+    }
+
+    /** Returns the opposite of {@link #isDefault}. */
+    CodeBlock isSet(FieldModel field, CodeBlock value) {
+        return field.isConverted() ? CodeBlock.of("!($L)", isDefault(field, value)) : Defaults.isSet(field, value);
+    }
+
+    /** Returns the condition that dropping the component loses a value, as {@link Defaults#isGiven} does. */
+    CodeBlock isGiven(FieldModel field, CodeBlock value) {
+        if (!field.isConverted()) {
+            return Defaults.isGiven(field, value);
+        }
+        return field.isPrimitive() || canBeNull(field)
+                ? isSet(field, value)
+                : CodeBlock.of("$L != null && $L", value, isSet(field, value));
+    }
+
+    private CodeBlock call(
+            String verb, FieldModel field, TypeName returns, TypeName parameter, CodeBlock body, CodeBlock argument) {
+        String name = verb + names.part(owner(field)) + MethodNames.capitalised(field.component());
+        return CodeBlock.of("$N($L)", fieldMethods.method(name, returns, parameter, body), argument);
+    }
+
+    private StructModel owner(FieldModel field) {
+        return Objects.requireNonNull(owners.get(field));
+    }
+
+    /** Returns the methods that the emitted expressions call. */
+    List<MethodSpec> methods() {
+        return Stream.concat(fieldMethods.all().stream(), typeMethods.all().stream())
+                .toList();
     }
 }

@@ -19,12 +19,12 @@ public final class BuilderEmitter {
     private final StructModel struct;
     private final Collection<StructModel> parts;
     private final ClassName builder;
-    private final DefaultStructs defaults = new DefaultStructs();
+    private final BuilderDefaults defaults;
 
     private BuilderEmitter(StructModel struct, Collection<StructModel> parts) {
         this.struct = struct;
         this.parts = parts;
-        struct.fields().forEach(defaults::add);
+        this.defaults = new BuilderDefaults(struct);
         this.builder = struct.generatedName("Builder");
     }
 
@@ -45,7 +45,7 @@ public final class BuilderEmitter {
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL);
         for (String component : struct.components()) {
             type.addField(
-                    isStructByDefault(component)
+                    isLazy(component)
                             ? FieldSpec.builder(listOf(typeOf(component)), component, Modifier.PRIVATE)
                                     .addJavadoc("Empty until it is set: the record may refuse its own default.\n")
                                     .initializer("$T.of()", List.class)
@@ -57,15 +57,15 @@ public final class BuilderEmitter {
         type.addMethod(constructor()).addMethod(from());
         parts.forEach(part -> type.addMethod(change(part)));
         struct.components().forEach(component -> type.addMethod(setter(component)));
-        return type.addMethod(build()).addMethods(defaults.makers());
+        return type.addMethod(build()).addMethods(defaults.methods());
     }
 
-    private boolean isStructByDefault(String component) {
-        return !component.equals(struct.taggedFields()) && Defaults.isStruct(struct.field(component));
+    private boolean isLazy(String component) {
+        return !component.equals(struct.taggedFields()) && BuilderDefaults.isLazy(struct.field(component));
     }
 
     private static TypeName listOf(TypeName component) {
-        return ParameterizedTypeName.get(ClassName.get(List.class), component);
+        return ParameterizedTypeName.get(ClassName.get(List.class), component.box());
     }
 
     private TypeName typeOf(String component) {
@@ -125,7 +125,7 @@ public final class BuilderEmitter {
                 .addModifiers(Modifier.PUBLIC)
                 .returns(builder)
                 .addParameter(typeOf(component), component)
-                .addStatement("this.$N = $L", component, isStructByDefault(component) ? only(component) : component)
+                .addStatement("this.$N = $L", component, isLazy(component) ? only(component) : component)
                 .addStatement("return this");
         if (!about.isEmpty()) {
             setter.addJavadoc("$L\n", JavadocText.escape(about));
@@ -149,7 +149,7 @@ public final class BuilderEmitter {
     }
 
     private CodeBlock built(String component) {
-        return isStructByDefault(component)
+        return isLazy(component)
                 ? CodeBlock.of("$1N.isEmpty() ? $2L : $1N.get(0)", component, defaultOf(component))
                 : CodeBlock.of("$N", component);
     }

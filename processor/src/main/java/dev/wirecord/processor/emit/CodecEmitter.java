@@ -25,13 +25,15 @@ public final class CodecEmitter {
     private final List<VersionSpan> spans;
     private final MethodBody.VersionTakers takers = new MethodBody.VersionTakers();
     private final Int32Lists int32Lists = new Int32Lists();
+    private final Accessors accessors;
     private final RepresentableEmitter representable;
 
     private CodecEmitter(MessageModel message) {
         this.message = message;
         this.names = new MethodNames(message);
-        this.representable =
-                new RepresentableEmitter(names, takers, message.schema().type() == MessageType.REQUEST);
+        this.accessors = new Accessors(message, names);
+        this.representable = new RepresentableEmitter(
+                names, accessors, takers, message.schema().type() == MessageType.REQUEST);
         this.spans = VersionSpan.of(message);
     }
 
@@ -61,7 +63,9 @@ public final class CodecEmitter {
                 .addMethod(write())
                 .addMethods(methods)
                 .addMethods(int32Lists.methods())
-                .addMethods(defaults.methods(names))
+                .addMethods(defaults.methods(names, accessors))
+                .addMethods(accessors.methods())
+                .addTypes(SyntheticRecordEmitter.emit(message))
                 .addMethod(SchemaEmitter.emit(message));
     }
 
@@ -177,8 +181,8 @@ public final class CodecEmitter {
 
     private List<MethodSpec> spanMethods(StructModel struct, VersionSpan span) {
         StructArrays arrays = new StructArrays(message, span);
-        ReadEmitter reads = new ReadEmitter(names, takers, span, arrays);
-        WriteEmitter writes = new WriteEmitter(names, takers, span, arrays, int32Lists, representable);
+        ReadEmitter reads = new ReadEmitter(names, accessors, takers, span, arrays);
+        WriteEmitter writes = new WriteEmitter(names, accessors, takers, span, arrays, int32Lists, representable);
         // Made last and put first: the methods for arrays call those for one struct.
         List<MethodSpec> reading = new ArrayList<>();
         List<MethodSpec> writing = new ArrayList<>();

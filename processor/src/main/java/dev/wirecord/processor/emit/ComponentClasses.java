@@ -35,6 +35,7 @@ final class ComponentClasses {
 
     private void add(StructModel struct) {
         for (FieldModel field : struct.fields()) {
+            add(field.javaType().withoutAnnotations());
             add(field.wireType());
         }
         if (struct.keepsTaggedFields()) {

@@ -34,18 +34,18 @@ final class DefaultStructEmitter {
         return defaults.kept();
     }
 
-    List<MethodSpec> methods(MethodNames names) {
-        List<MethodSpec> methods = new ArrayList<>(defaults.keepers());
-        defaults.all().forEach(struct -> methods.add(isDefault(struct, names)));
+    List<MethodSpec> methods(MethodNames names, Accessors accessors) {
+        List<MethodSpec> methods = new ArrayList<>(defaults.keepers(accessors::defaultArgument));
+        defaults.all().forEach(struct -> methods.add(isDefault(struct, names, accessors)));
         return methods;
     }
 
-    private MethodSpec isDefault(StructModel struct, MethodNames names) {
+    private MethodSpec isDefault(StructModel struct, MethodNames names, Accessors accessors) {
         String parameter = names.variable(struct);
         List<CodeBlock> conditions = new ArrayList<>();
         conditions.add(CodeBlock.of("$N != null", parameter));
         for (FieldModel field : struct.fields()) {
-            conditions.add(Defaults.isDefault(field, Accessors.javaValue(parameter, field)));
+            conditions.add(accessors.isDefault(field, Accessors.javaValue(parameter, field)));
         }
         if (struct.keepsTaggedFields()) {
             conditions.add(CodeBlock.of(

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import javax.lang.model.element.Modifier;
 
 /**
@@ -50,10 +51,11 @@ final class DefaultStructs {
     }
 
     /** Methods that make a new struct at every call. */
-    List<MethodSpec> makers() {
+    List<MethodSpec> makers(Function<FieldModel, CodeBlock> arguments) {
         return all().stream()
+                .filter(struct -> !struct.synthetic())
                 .map(struct -> method(struct)
-                        .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, structs::get))))
+                        .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, arguments))))
                         .build())
                 .toList();
     }
@@ -71,16 +73,16 @@ final class DefaultStructs {
     }
 
     /** Methods that make a struct at the first call. Records are immutable, so nothing need guard what is kept. */
-    List<MethodSpec> keepers() {
-        return all().stream().map(this::keeper).toList();
+    List<MethodSpec> keepers(Function<FieldModel, CodeBlock> arguments) {
+        return all().stream().map(struct -> keeper(struct, arguments)).toList();
     }
 
-    private MethodSpec keeper(StructModel struct) {
+    private MethodSpec keeper(StructModel struct, Function<FieldModel, CodeBlock> arguments) {
         String kept = MethodNames.defaultConstant(struct);
         return method(struct)
                 .addStatement("$T known = $N[0]", struct.className(), kept)
                 .beginControlFlow("if (known == null)")
-                .addCode(made(struct, CodeBlock.of("known = $L", Defaults.struct(struct, structs::get))))
+                .addCode(made(struct, CodeBlock.of("known = $L", Defaults.struct(struct, arguments))))
                 .addStatement("$N[0] = known", kept)
                 .endControlFlow()
                 .addStatement("return known")

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The defaults of fields as Java source, and the questions whether a value is one. */
+/** The defaults of fields as wire values in Java source, and the questions whether a value is one. */
 final class Defaults {
 
     private Defaults() {}
@@ -43,14 +43,14 @@ final class Defaults {
         return name.substring(0, name.length() - "[]".length());
     }
 
-    /** An expression for a record all of whose fields hold their defaults, given the names of the methods for others. */
-    static CodeBlock struct(StructModel struct, Function<StructModel, String> structs) {
+    /** An expression for a record all of whose fields hold their defaults, given the expression for each. */
+    static CodeBlock struct(StructModel struct, Function<FieldModel, CodeBlock> defaults) {
         List<CodeBlock> arguments = new ArrayList<>();
         for (String component : struct.components()) {
             arguments.add(
                     component.equals(struct.taggedFields())
                             ? CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS)
-                            : value(struct.field(component), structs));
+                            : defaults.apply(struct.field(component)));
         }
         return CodeBlock.of("new $T($L)", struct.className(), CodeBlock.join(arguments, ",$W"));
     }
@@ -70,7 +70,7 @@ final class Defaults {
             case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("$1L != null && $1L.length == 0", value);
             case BYTE_BUFFER -> CodeBlock.of("$1L != null && !$1L.hasRemaining()", value);
             case STRUCT -> CodeBlock.of("$L($L)", MethodNames.isDefault(field.struct()), value);
-            default -> isDefaultScalar(field, value);
+            default -> Comparisons.isEqual(value, field.schema().scalarDefault());
         };
     }
 
@@ -112,24 +112,8 @@ final class Defaults {
         return condition.toString().contains(" || ") ? CodeBlock.of("($L)", condition) : condition;
     }
 
-    private static CodeBlock isDefaultScalar(FieldModel field, CodeBlock value) {
-        Object standard = field.schema().scalarDefault();
-        if (standard instanceof Boolean yes) {
-            return CodeBlock.of(yes ? "$L" : "!$L", value);
-        }
-        return isReference(field)
-                ? CodeBlock.of("$L.equals($L)", Literals.of(standard), value)
-                : CodeBlock.of("$L == $L", value, Literals.plain(standard));
-    }
-
     private static CodeBlock isSetScalar(FieldModel field, CodeBlock value) {
-        Object standard = field.schema().scalarDefault();
-        if (standard instanceof Boolean yes) {
-            return CodeBlock.of(yes ? "!$L" : "$L", value);
-        }
-        return isReference(field)
-                ? CodeBlock.of("!$L.equals($L)", Literals.of(standard), value)
-                : CodeBlock.of("$L != $L", value, Literals.plain(standard));
+        return Comparisons.isDifferent(value, field.schema().scalarDefault());
     }
 
     private static boolean isReference(FieldModel field) {

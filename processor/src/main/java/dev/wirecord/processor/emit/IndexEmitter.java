@@ -7,6 +7,8 @@ import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.conversion.OptionalConversion;
+import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -135,7 +137,9 @@ public final class IndexEmitter {
     }
 
     private static boolean isComparable(FieldModel key) {
-        return key.carrier() == Carrier.VALUE || key.carrier() == Carrier.BYTE_BUFFER;
+        boolean hasOwnOrder =
+                !(key.conversion() instanceof UserConversion || key.conversion() instanceof OptionalConversion);
+        return hasOwnOrder && (key.carrier() == Carrier.VALUE || key.carrier() == Carrier.BYTE_BUFFER);
     }
 
     private MethodSpec compareTo() {

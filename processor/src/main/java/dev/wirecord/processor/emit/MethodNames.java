@@ -83,7 +83,7 @@ final class MethodNames {
         return "DEFAULT_" + upperUnderscore(struct.schema().name());
     }
 
-    private String part(StructModel struct) {
+    String part(StructModel struct) {
         return isMessage(struct) ? "" : capitalised(struct.schema().name());
     }
 

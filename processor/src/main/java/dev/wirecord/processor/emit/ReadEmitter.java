@@ -22,12 +22,19 @@ final class ReadEmitter {
     private static final int MAX_CONDITIONAL = 60;
 
     private final MethodNames names;
+    private final Accessors accessors;
     private final MethodBody.VersionTakers takers;
     private final VersionSpan span;
     private final StructArrays arrays;
 
-    ReadEmitter(MethodNames names, MethodBody.VersionTakers takers, VersionSpan span, StructArrays arrays) {
+    ReadEmitter(
+            MethodNames names,
+            Accessors accessors,
+            MethodBody.VersionTakers takers,
+            VersionSpan span,
+            StructArrays arrays) {
         this.names = names;
+        this.accessors = accessors;
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
@@ -95,9 +102,10 @@ final class ReadEmitter {
                 positional(field, struct, local, initialValue(field, tagged), body);
             }
         } else if (!tagged) {
-            return Defaults.value(field);
+            return accessors.defaultArgument(field);
         }
-        return tagged && Defaults.isStruct(field) ? orDefault(field, local, struct, locals) : local;
+        return accessors.fromWire(
+                field, tagged && Defaults.isStruct(field) ? orDefault(field, local, struct, locals) : local);
     }
 
     /** What a local variable holds until its field is read. The default of a struct is made when it is sure to be needed. */
@@ -211,8 +219,9 @@ final class ReadEmitter {
         CodeBlock length = CodeBlock.of("in.read$LArrayLength($L)", prefix, arrays.minimumSize(struct));
         CodeBlock list = body.call(names.readArray(struct, span), "in", length);
         // Not null at this point, for tools that read @Nullable on what the method returns for other fields.
-        boolean isForOthers =
-                arrays.type(struct).isAnnotated() && !field.javaType().isAnnotated();
+        boolean isForOthers = arrays.type(struct).isAnnotated()
+                && !field.javaType().isAnnotated()
+                && field.schema().nullable().isNone();
         return isForOthers ? CodeBlock.of("$T.requireNonNull($L)", Objects.class, list) : list;
     }
 }

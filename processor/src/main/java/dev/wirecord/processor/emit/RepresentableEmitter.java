@@ -22,6 +22,7 @@ import java.util.function.IntPredicate;
 final class RepresentableEmitter {
 
     private final MethodNames names;
+    private final Accessors accessors;
     private final MethodBody.VersionTakers takers;
     private final boolean isRequest;
     private final Set<String> outputTakers = new HashSet<>();
@@ -31,8 +32,9 @@ final class RepresentableEmitter {
      *
      * @param isRequest whether the message is a request: of others nobody chooses the version by what they hold
      */
-    RepresentableEmitter(MethodNames names, MethodBody.VersionTakers takers, boolean isRequest) {
+    RepresentableEmitter(MethodNames names, Accessors accessors, MethodBody.VersionTakers takers, boolean isRequest) {
         this.names = names;
+        this.accessors = accessors;
         this.takers = takers;
         this.isRequest = isRequest;
     }
@@ -103,7 +105,7 @@ final class RepresentableEmitter {
     private static boolean isUsed(FieldModel field) {
         boolean isObject =
                 field.carrier() == Carrier.STRUCT || field.carrier() == Carrier.VALUE && !field.isPrimitive();
-        return isObject && field.schema().nullable().isNone();
+        return isObject && !field.isConverted() && field.schema().nullable().isNone();
     }
 
     private static void refuseUsedNulls(StructModel struct, String parameter, MethodBody body) {
@@ -126,7 +128,7 @@ final class RepresentableEmitter {
             FieldSchema schema = field.schema();
             if (isRequest && schema.ignorable()) {
                 CodeBlock isDropped = CodeBlock.of(
-                        "out.refusesDrops() && $L", Defaults.isGiven(field, Accessors.javaValue(parameter, field)));
+                        "out.refusesDrops() && $L", accessors.isGiven(field, Accessors.javaValue(parameter, field)));
                 isAny |= refuse(
                         body, version -> schema.isPresent(version) ? CodeBlock.of("") : isDropped, notInVersion(field));
             }
@@ -147,7 +149,7 @@ final class RepresentableEmitter {
         if (field.isPrimitive()) {
             return;
         }
-        if (schema.nullable().isNone()) {
+        if (field.javaNullable().isNone()) {
             CodeBlock check = CodeBlock.builder()
                     .addStatement("requireNonNull($L, $S)", value, field.component())
                     .build();
@@ -167,14 +169,14 @@ final class RepresentableEmitter {
                         schema.nullable().intersect(schema.versions())));
     }
 
-    private static void refuseAbsent(FieldModel field, CodeBlock value, MethodBody body) {
+    private void refuseAbsent(FieldModel field, CodeBlock value, MethodBody body) {
         FieldSchema schema = field.schema();
         if (schema.ignorable()) {
             return;
         }
         refuse(
                 body,
-                version -> schema.isPresent(version) ? CodeBlock.of("") : Defaults.isSet(field, value),
+                version -> schema.isPresent(version) ? CodeBlock.of("") : accessors.isSet(field, value),
                 notInVersion(field));
     }
 

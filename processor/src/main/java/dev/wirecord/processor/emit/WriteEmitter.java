@@ -17,6 +17,7 @@ final class WriteEmitter {
     static final CodeBlock AT = CodeBlock.of("at");
 
     private final MethodNames names;
+    private final Accessors accessors;
     private final MethodBody.VersionTakers takers;
     private final VersionSpan span;
     private final StructArrays arrays;
@@ -25,12 +26,14 @@ final class WriteEmitter {
 
     WriteEmitter(
             MethodNames names,
+            Accessors accessors,
             MethodBody.VersionTakers takers,
             VersionSpan span,
             StructArrays arrays,
             Int32Lists int32Lists,
             RepresentableEmitter representable) {
         this.names = names;
+        this.accessors = accessors;
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
@@ -49,6 +52,7 @@ final class WriteEmitter {
     private CodeBlock fields(StructModel struct, MethodBody body) {
         String variable = names.variable(struct);
         body.statement("$L", representable.call(struct, variable, body));
+        accessors.convert(struct, body);
         FixedWriteRun run = new FixedWriteRun(span, struct, names);
         for (FieldModel field : struct.fields()) {
             if (run.add(field)) {

@@ -2,9 +2,11 @@ package dev.wirecord.processor.model;
 
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.Conversion;
+import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.Versions;
 
 /**
  * A field, and the record component that carries it.
@@ -35,6 +37,21 @@ public record FieldModel(
     /** Returns the type that is read and written. It has no annotation: tools infer the nullness of local variables. */
     public TypeName wireType() {
         return conversion.wireType();
+    }
+
+    /** Returns whether the component's type differs from the wire type. */
+    public boolean isConverted() {
+        return !(conversion instanceof Plain);
+    }
+
+    /** Returns the versions in which the component may be null. An optional is empty instead. */
+    public Versions javaNullable() {
+        return conversion.emptyText().isPresent() ? Versions.NONE : schema.nullable();
+    }
+
+    /** Returns whether the component is null by default. */
+    public boolean isJavaNullByDefault() {
+        return schema.isNullByDefault() && conversion.emptyText().isEmpty();
     }
 
     /** Whether the field is an array. */

@@ -13,6 +13,7 @@ import java.util.List;
  * @param fields the fields in the order of declaration
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
+ * @param synthetic whether the struct stands for a Java type; its record is private to the codec, and has no builder
  */
 public record StructModel(
         StructSchema schema,
@@ -20,7 +21,8 @@ public record StructModel(
         ClassName className,
         List<FieldModel> fields,
         List<String> components,
-        String taggedFields) {
+        String taggedFields,
+        boolean synthetic) {
 
     public StructModel {
         fields = List.copyOf(fields);
@@ -35,6 +37,11 @@ public record StructModel(
 
     /** The name of the generated class with that suffix: the record's, with its enclosing classes before it. */
     public ClassName generatedName(String suffix) {
+        return generatedName(className, suffix);
+    }
+
+    /** Returns the name of a class that is generated for a record. */
+    public static ClassName generatedName(ClassName className, String suffix) {
         return ClassName.get(className.packageName(), String.join("_", className.simpleNames()) + suffix);
     }
 

@@ -81,7 +81,8 @@ final class StructReader {
         if (keepsTags) {
             components.add(FieldReader.taggedFields(owner));
         }
-        return new StructDeclaration(null, className, owner.anchor(), name, versions, isCommon, components, about);
+        return new StructDeclaration(
+                null, className, owner.anchor(), name, versions, isCommon, components, about, false);
     }
 
     /** The struct that a field's type names, or null where it names none. One described there is like that around it. */

@@ -37,7 +37,8 @@ class VersionSpanTest {
         schemas.add(FieldSchema.of("Id", ScalarType.INT32).build());
         Arrays.stream(fields).map(FieldModel::schema).forEach(schemas::add);
         StructSchema schema = new StructSchema(name, Versions.ALL, schemas);
-        return new StructModel(schema, false, ClassName.get("org.example", name), List.of(fields), List.of(), null);
+        return new StructModel(
+                schema, false, ClassName.get("org.example", name), List.of(fields), List.of(), null, false);
     }
 
     private static List<VersionSpan> spans(String versions, String flexible, StructModel body) {

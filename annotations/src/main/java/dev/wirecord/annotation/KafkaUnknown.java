@@ -1,0 +1,19 @@
+package dev.wirecord.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks the fallback for codes that the reader does not know. Without a fallback, such a code is a {@code
+ * MalformedMessageException}.
+ *
+ * <p>On an enum constant, the code is lost, so the constant cannot be written. On a record of a sealed interface, the
+ * record's only component is {@code TaggedFields}; it keeps the unknown case and can be written again.
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target({ElementType.FIELD, ElementType.TYPE})
+public @interface KafkaUnknown {}

@@ -1,0 +1,87 @@
+package dev.wirecord.processor.check;
+
+import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.schema.Versions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** A field that can be absent has a default in Java too, and sealed interfaces occur only in flexible versions. */
+final class ConversionCheck implements MessageCheck {
+
+    @Override
+    public void check(MessageDeclaration message, Diagnostics diagnostics) {
+        StructVersions reached = new StructVersions(message);
+        for (StructDeclaration struct : Structs.of(message)) {
+            Versions around = Objects.requireNonNull(reached.of(struct));
+            for (FieldDeclaration field : struct.fields()) {
+                Versions versions = reached.range(struct, field.versions());
+                if (field.tag().value() >= 0 || !versions.contains(around)) {
+                    checkDefault(field, diagnostics);
+                }
+                if (field.type().conversion().meaning().kind() == Meaning.Kind.SEALED) {
+                    checkFlexible(field, versions.intersect(around), message, diagnostics);
+                }
+            }
+        }
+    }
+
+    private static void checkDefault(FieldDeclaration field, Diagnostics diagnostics) {
+        Meaning meaning = field.type().conversion().meaning();
+        whyNoDefault(field)
+                .ifPresent(reason -> diagnostics.report(
+                        (field.tag().written() ? field.tag() : field.versions()).anchor(),
+                        TypeProblem.DEFAULT_MISSING,
+                        field.component(),
+                        reason,
+                        meaning.kind() == Meaning.Kind.ENUM
+                                ? "Write `defaultValue = \""
+                                        + meaning.codes().get(meaning.codes().firstKey())
+                                        + "\"` or, if the field was released, declare it as Optional<"
+                                        + KafkaTypes.named(field) + "> with `absent = \"0\"`"
+                                : "Declare it as Optional<" + KafkaTypes.named(field)
+                                        + "> or, if the field was released, keep it in all versions"));
+    }
+
+    private static Optional<String> whyNoDefault(FieldDeclaration field) {
+        String text = field.defaultValue().value();
+        boolean isReported = text == null && field.defaultValue().written();
+        if (isReported || "null".equals(text) || KafkaTypes.isArray(field)) {
+            return Optional.empty();
+        }
+        List<FieldDeclaration> nested =
+                field.struct() == null ? List.of() : field.struct().components();
+        return field.type()
+                .conversion()
+                .whyNoDefault(text)
+                .or(() -> nested.stream()
+                        .flatMap(each -> whyNoDefault(each).stream())
+                        .findFirst());
+    }
+
+    private static void checkFlexible(
+            FieldDeclaration field, Versions versions, MessageDeclaration message, Diagnostics diagnostics) {
+        Versions flexible = Ranges.read(message.flexible()).orElse(Versions.ALL);
+        if (versions.isNone() || flexible.contains(versions.lowest())) {
+            return;
+        }
+        Versions all = Ranges.read(message.versions()).orElseThrow();
+        int next = all.highest() + 1;
+        String advice = "Add the field " + (whyNoDefault(field).isPresent() ? "as an Optional " : "")
+                + "with `versions = \"" + next + "+\"`, and write `versions = \"" + all.lowest() + "-" + next + "\""
+                + (flexible.isNone() ? ", flexible = \"" + next + "+\"" : "") + "` on the message; or, if version "
+                + versions.lowest() + " is not released yet, write `flexible = \"" + versions.lowest() + "+\"` there";
+        diagnostics.report(
+                field.versions().anchor(),
+                TypeProblem.SEALED_NOT_FLEXIBLE,
+                field.struct().name().value(),
+                field.anchor().element().getSimpleName(),
+                versions.lowest(),
+                advice);
+    }
+}

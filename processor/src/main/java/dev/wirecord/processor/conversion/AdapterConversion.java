@@ -1,0 +1,48 @@
+package dev.wirecord.processor.conversion;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+
+/**
+ * Any type as the result of an adapter's {@code toWire}.
+ *
+ * @param adapted the return type of {@code toWire}
+ * @param declaresExceptions whether one of the two methods has a {@code throws} clause
+ */
+public record AdapterConversion(
+        ClassName owner, TypeName javaType, TypeName adapted, boolean declaresExceptions, Conversion inner)
+        implements UserConversion {
+
+    @Override
+    public CodeBlock unwrap(CodeBlock value, CodeScope scope) {
+        return CodeBlock.of(
+                "$N($L)",
+                scope.method(owner.simpleName() + "ToWire", adapted, javaType, call("toWire", adapted)),
+                value);
+    }
+
+    @Override
+    public CodeBlock wrap(CodeBlock value, CodeScope scope) {
+        return CodeBlock.of(
+                "$N($L)",
+                scope.method(owner.simpleName() + "FromWire", javaType, adapted, call("fromWire", javaType)),
+                value);
+    }
+
+    private CodeBlock call(String method, TypeName returns) {
+        CodeBlock call = CodeBlock.builder()
+                .addStatement("return $L", nonNull(CodeBlock.of("$T.$N(value)", owner, method), returns, method))
+                .build();
+        if (!declaresExceptions) {
+            return call;
+        }
+        return CodeBlock.builder()
+                .beginControlFlow("try")
+                .add(call)
+                .nextControlFlow("catch ($T e)", Throwable.class)
+                .addStatement("throw $T.unchecked(e)", CodeScope.CONVERSIONS)
+                .endControlFlow()
+                .build();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.wirecord.processor.conversion;
+
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+
+/** An optional string, bytes, array or struct as a nullable field. */
+public record NullableOptional(TypeName javaType, Conversion inner) implements OptionalConversion {
+
+    @Override
+    public TypeName wireType() {
+        return inner.wireType();
+    }
+
+    @Override
+    public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        return CodeBlock.of("$L.isEmpty() ? null$W: $L", value, presentToWire(value, scope));
+    }
+
+    @Override
+    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        return emptyOr(CodeBlock.of("$L == null", wire), wire, scope);
+    }
+
+    @Override
+    public Meaning meaning() {
+        return inner.meaning();
+    }
+}

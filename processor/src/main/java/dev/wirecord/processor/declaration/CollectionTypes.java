@@ -1,0 +1,84 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.CollectionConversion;
+import dev.wirecord.processor.conversion.MapConversion;
+import dev.wirecord.processor.conversion.Plain;
+import dev.wirecord.processor.model.Carrier;
+import java.util.List;
+
+/** Maps lists, sets and maps to Kafka arrays, whose elements are neither arrays nor null. */
+final class CollectionTypes {
+
+    private CollectionTypes() {}
+
+    static JavaType list(TypeName name, JavaType element) {
+        if (!element.isSupported()) {
+            return element.within(name);
+        }
+        if (!isElement(element)) {
+            return JavaType.unsupported(name, TypeHints.wrapInRecord(element));
+        }
+        JavaType list = JavaType.list(name, element);
+        return element.conversion() instanceof Plain
+                ? list
+                : list.convertedBy(new CollectionConversion(name, false, element.conversion()));
+    }
+
+    static JavaType set(TypeName name, JavaType element) {
+        if (!element.isSupported()) {
+            return element.within(name);
+        }
+        if (!isKey(element)) {
+            String list = "List<" + TypeNames.simple(element.name().box()) + ">"
+                    + (isElement(element) ? "" : " with " + TypeHints.wrapInRecord(element));
+            return JavaType.unsupported(
+                    name, keyHint(element, list + ", because the elements of a Set must be scalars"));
+        }
+        return JavaType.list(name, element).convertedBy(new CollectionConversion(name, true, element.conversion()));
+    }
+
+    static JavaType map(TypeName name, JavaType key, JavaType value, TypeUse use, SyntheticStructs synthetic) {
+        if (!key.isSupported() || !value.isSupported()) {
+            return (key.isSupported() ? value : key).within(name);
+        }
+        if (!isKey(key)) {
+            return JavaType.unsupported(
+                    name,
+                    keyHint(
+                            key,
+                            "a List of records with a key and a value, because the keys of a Map must be scalars"));
+        }
+        JavaType entry = synthetic.struct(
+                use.name() + "Entry",
+                use,
+                List.of(
+                        synthetic.key(key.wireSide(), use.part("Key")),
+                        synthetic.field("value", value, use.part("Value"), "")));
+        return JavaType.list(name, entry)
+                .convertedBy(new MapConversion(name, entry.struct().className(), key.conversion()));
+    }
+
+    private static boolean isElement(JavaType type) {
+        return !type.isArray() && !type.isOptional() && type.carrier() != Carrier.RECORDS;
+    }
+
+    private static boolean isKey(JavaType type) {
+        return !type.isOptional() && (type.carrier() == Carrier.VALUE || type.carrier() == Carrier.BYTE_BUFFER);
+    }
+
+    private static String keyHint(JavaType key, String otherwise) {
+        if (key.carrier() == Carrier.BYTE_ARRAY) {
+            return "ByteBuffer in place of byte[], which Java compares by identity";
+        }
+        boolean isWrapper = key.carrier() == Carrier.STRUCT
+                && key.conversion() instanceof Plain
+                && key.struct() != null
+                && key.struct().components().size() == 1
+                && isKey(key.struct().components().get(0).type());
+        return isWrapper
+                ? otherwise + "; or @KafkaValue on " + TypeNames.simple(key.name())
+                        + ", if no released message has it as a struct"
+                : otherwise;
+    }
+}

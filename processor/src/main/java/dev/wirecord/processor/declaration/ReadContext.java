@@ -1,0 +1,100 @@
+package dev.wirecord.processor.declaration;
+
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.ProblemType;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.Elements;
+
+/** The state that the readers of one message share. */
+final class ReadContext {
+
+    private final Elements elements;
+    private final Diagnostics diagnostics;
+    private final TypeElement root;
+    private final Set<TypeElement> open = new HashSet<>();
+    private boolean unresolved;
+
+    ReadContext(Elements elements, Diagnostics diagnostics, TypeElement root) {
+        this.elements = elements;
+        this.diagnostics = diagnostics;
+        this.root = root;
+    }
+
+    Elements elements() {
+        return elements;
+    }
+
+    AnnotationReader annotation(Element element, Class<?> annotation) {
+        AnnotationReader reader = AnnotationReader.of(element, annotation);
+        unresolved |= reader.isUnresolved();
+        return reader;
+    }
+
+    /** Notes a type that does not exist yet, and returns whether {@code type} is one. */
+    boolean noteUnresolved(TypeMirror type) {
+        boolean isError = type.getKind() == TypeKind.ERROR;
+        unresolved |= isError;
+        return isError;
+    }
+
+    boolean isUnresolved() {
+        return unresolved;
+    }
+
+    void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
+        diagnostics.report(anchor, problem, facts);
+    }
+
+    /** Reads the contents of a record; reports a cycle and returns empty if that record is already being read. */
+    <T> Optional<T> inside(TypeElement record, SourceAnchor use, Supplier<T> reader) {
+        if (!open.add(record)) {
+            report(
+                    use,
+                    Problem.STRUCT_CYCLE,
+                    record.getSimpleName(),
+                    use.element().getSimpleName());
+            return Optional.empty();
+        }
+        T result = reader.get();
+        open.remove(record);
+        return Optional.of(result);
+    }
+
+    /** Reports a type or method that the codec, or the builder of the record with the field, cannot access. */
+    void requireAccessible(Element element, SourceAnchor use) {
+        boolean isLocal = Stream.of(root, use.element())
+                .allMatch(user -> elements.getPackageOf(user).equals(elements.getPackageOf(element)));
+        for (Element each = element;
+                each != null && each.getKind() != ElementKind.PACKAGE;
+                each = each.getEnclosingElement()) {
+            Set<Modifier> modifiers = each.getModifiers();
+            if (!isLocal && !modifiers.contains(Modifier.PUBLIC)) {
+                report(
+                        use,
+                        Problem.RECORD_OUT_OF_REACH,
+                        each.getSimpleName(),
+                        "not public in another package",
+                        "Make " + each.getSimpleName() + " public");
+            } else if (modifiers.contains(Modifier.PRIVATE)) {
+                report(
+                        use,
+                        Problem.RECORD_OUT_OF_REACH,
+                        each.getSimpleName(),
+                        "private",
+                        "Remove `private` from " + each.getSimpleName());
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.processor.conversion.SealedConversion;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.processor.model.Carrier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.lang.model.SourceVersion;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+
+/** Reads a sealed interface of records, and declares the struct that has a tagged field for each. */
+final class SealedReader {
+
+    // A constructor has at most 254 parameters, and unknown cases take one.
+    private static final int MAX_CASES = 253;
+
+    // Methods without parameters that a record, or a class from Kafka's generator, already has.
+    private static final Set<String> METHODS =
+            Set.of("clone", "duplicate", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
+
+    private final ReadContext context;
+    private final TypeElement type;
+
+    SealedReader(ReadContext context, TypeElement type) {
+        this.context = context;
+        this.type = type;
+    }
+
+    static boolean isSealedInterface(TypeElement type) {
+        return type.getKind() == ElementKind.INTERFACE && type.getModifiers().contains(Modifier.SEALED);
+    }
+
+    JavaType read(TypeUse use, SyntheticStructs synthetic, BiFunction<TypeElement, SourceAnchor, JavaType> records) {
+        ClassName name = ClassName.get(type);
+        CodeTable<TypeElement> table = check(use.anchor()).orElse(null);
+        if (table == null) {
+            return JavaType.unsupported(name, null);
+        }
+        context.requireAccessible(type, use.anchor());
+        table.fallback().ifPresent(record -> context.requireAccessible(record, use.anchor()));
+        // The runtime recognizes the cases by this text.
+        String about = "One case of " + name.simpleName() + "; exactly one is set.";
+        Set<String> taken = new HashSet<>(Set.of(SealedConversion.UNKNOWN));
+        List<FieldDeclaration> fields = new ArrayList<>();
+        List<SealedConversion.Case> cases = new ArrayList<>();
+        table.members().forEach((code, record) -> {
+            context.requireAccessible(record, use.anchor());
+            String component = component(record, taken);
+            fields.add(synthetic.tagged(component, records.apply(record, use.anchor()), use, code, about));
+            cases.add(new SealedConversion.Case(ClassName.get(record), component));
+        });
+        fields.add(synthetic.field(
+                SealedConversion.UNKNOWN,
+                JavaType.of(SealedConversion.TAGGED_FIELDS, Carrier.TAGGED_FIELDS, null),
+                use,
+                ""));
+        JavaType struct = synthetic.struct(name.simpleName(), use, fields);
+        return struct.convertedBy(new SealedConversion(
+                name,
+                struct.struct().className(),
+                cases,
+                table.fallback().map(SealedReader::fallback).orElse(null)));
+    }
+
+    private static SealedConversion.Case fallback(TypeElement record) {
+        return new SealedConversion.Case(
+                ClassName.get(record),
+                record.getRecordComponents().get(0).getSimpleName().toString());
+    }
+
+    private static String component(TypeElement record, Set<String> taken) {
+        String field = TypeNames.kafkaName(record.getSimpleName().toString());
+        String component = Character.toLowerCase(field.charAt(0)) + field.substring(1);
+        while (SourceVersion.isKeyword(component) || METHODS.contains(component) || !taken.add(component)) {
+            component += "Case";
+        }
+        return component;
+    }
+
+    /** Reports what is wrong with the interface, and returns its codes if nothing is. */
+    Optional<CodeTable<TypeElement>> check(SourceAnchor use) {
+        if (type.getPermittedSubclasses().stream().anyMatch(context::noteUnresolved)) {
+            return Optional.empty();
+        }
+        // Sorted, because compilers list the subclasses in different orders.
+        List<TypeElement> permitted = type.getPermittedSubclasses().stream()
+                .map(each -> (TypeElement) ((DeclaredType) each).asElement())
+                .sorted(Comparator.comparing(each -> each.getQualifiedName().toString()))
+                .toList();
+        if (!checkShape(permitted, use)) {
+            return Optional.empty();
+        }
+        CodeTable<TypeElement> table = new CodeTable<>(context, permitted);
+        if (table.isValid()) {
+            checkGaps(table);
+        }
+        table.fallback()
+                .filter(record -> !keepsTaggedFields(record))
+                .ifPresent(record -> table.reject(
+                        context.annotation(record, KafkaUnknown.class).anchor(),
+                        TypeProblem.FALLBACK_SHAPE,
+                        record.getSimpleName()));
+        return Optional.of(table).filter(CodeTable::isValid);
+    }
+
+    private boolean checkShape(List<TypeElement> permitted, SourceAnchor use) {
+        Optional<TypeElement> other = permitted.stream()
+                .filter(each -> each.getKind() != ElementKind.RECORD)
+                .findFirst();
+        if (other.isPresent()) {
+            return reject(
+                    use,
+                    other.get().getSimpleName() + " is not a record",
+                    "Permit only records with @KafkaCode, or write `adapter = ...` on the field");
+        }
+        if (!type.getTypeParameters().isEmpty()) {
+            return reject(use, "it is generic", "Remove its type parameters");
+        }
+        if (permitted.stream()
+                .noneMatch(each -> context.annotation(each, KafkaCode.class).isPresent())) {
+            return reject(use, "it has no codes", "Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its records");
+        }
+        return permitted.size() <= MAX_CASES
+                || reject(
+                        use,
+                        "it has more than " + MAX_CASES + " records",
+                        "Move the newer ones to another sealed interface inside one record");
+    }
+
+    private boolean reject(SourceAnchor use, String reason, String advice) {
+        context.report(use, TypeProblem.SEALED_SHAPE, type.getSimpleName(), reason, advice);
+        return false;
+    }
+
+    private void checkGaps(CodeTable<TypeElement> table) {
+        int count = table.members().size();
+        Deque<Integer> missing = IntStream.range(0, count)
+                .boxed()
+                .filter(code -> !table.members().containsKey(code))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        table.members().forEach((code, record) -> {
+            if (code < 0 || code >= count) {
+                table.reject(table.code(record).anchor(), TypeProblem.CODE_GAP, type.getSimpleName(), missing.remove());
+            }
+        });
+    }
+
+    private static boolean keepsTaggedFields(TypeElement record) {
+        return record.getTypeParameters().isEmpty()
+                && record.getRecordComponents().stream()
+                        .map(component -> TypeName.get(component.asType()))
+                        .toList()
+                        .equals(List.of(SealedConversion.TAGGED_FIELDS));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.TypeName;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+
+/** Says what to use instead of a type without an encoding. */
+final class TypeHints {
+
+    static final String ADAPTER = "an adapter";
+
+    private TypeHints() {}
+
+    static String forType(TypeMirror type) {
+        TypeName name = TypeName.get(type);
+        String simple = TypeNames.simple(name);
+        if (name.isBoxedPrimitive() && !name.unbox().equals(TypeName.CHAR)) {
+            return name.unbox() + ", or Optional<" + simple + "> if it can be absent";
+        }
+        if (type instanceof WildcardType wildcard) {
+            return wildcard.getExtendsBound() == null
+                    ? "a concrete type"
+                    : TypeNames.simple(wildcard.getExtendsBound());
+        }
+        String qualified = TypeNames.qualified(type);
+        if (qualified.startsWith("java.util.") && simple.contains("<")) {
+            String arguments = simple.substring(simple.indexOf('<'));
+            if (qualified.matches(".*(Set|Map)")) {
+                return qualified.substring(qualified.length() - "Set".length()) + arguments;
+            }
+            if (qualified.matches(".*(List|Collection|Queue|Deque)")) {
+                return "List" + arguments;
+            }
+        }
+        return ADAPTER + ": `@KafkaField(adapter = X.class)`, where X has `static W toWire(" + simple
+                + ")` and `static " + simple + " fromWire(W)` for a supported type W";
+    }
+
+    /** Returns the hint for a type that is supported, but not at this place. */
+    static String wrapInRecord(JavaType type) {
+        return "a record with one component in place of " + TypeNames.simple(type.name());
+    }
+}

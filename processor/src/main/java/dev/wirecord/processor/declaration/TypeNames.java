@@ -1,0 +1,35 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.TypeName;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+
+/** Names of types, for comparisons and diagnostics. */
+final class TypeNames {
+
+    private TypeNames() {}
+
+    /** Returns the qualified name without type arguments and annotations. */
+    static String qualified(TypeMirror type) {
+        return type instanceof DeclaredType declared
+                ? ((TypeElement) declared.asElement()).getQualifiedName().toString()
+                : TypeName.get(type).toString();
+    }
+
+    /** Returns the type as it is written with imports. */
+    static String simple(TypeMirror type) {
+        return simple(TypeName.get(type));
+    }
+
+    /** Returns the type as it is written with imports. */
+    static String simple(TypeName name) {
+        return name.toString().replaceAll("\\b[a-z]\\w*\\.", "");
+    }
+
+    /** Returns the nearest name that Kafka allows for a field: ASCII letters and digits, starting with a capital. */
+    static String kafkaName(String name) {
+        String allowed = name.replaceAll("[^A-Za-z0-9]", "").replaceFirst("^[0-9]*", "");
+        return allowed.isEmpty() ? "Field" : Character.toUpperCase(allowed.charAt(0)) + allowed.substring(1);
+    }
+}

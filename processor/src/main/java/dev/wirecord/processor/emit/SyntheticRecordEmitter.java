@@ -1,0 +1,33 @@
+package dev.wirecord.processor.emit;
+
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.StructModel;
+import java.util.List;
+import javax.lang.model.element.Modifier;
+
+/** Emits the private records that carry a codec's synthetic structs between its conversions and its read and write methods. */
+final class SyntheticRecordEmitter {
+
+    private SyntheticRecordEmitter() {}
+
+    static List<TypeSpec> emit(MessageModel message) {
+        return message.structs().stream()
+                .filter(StructModel::synthetic)
+                .map(SyntheticRecordEmitter::record)
+                .toList();
+    }
+
+    private static TypeSpec record(StructModel struct) {
+        MethodSpec.Builder components = MethodSpec.constructorBuilder();
+        struct.fields().forEach(field -> components.addParameter(field.javaType(), field.component()));
+        if (struct.keepsTaggedFields()) {
+            components.addParameter(RuntimeNames.TAGGED_FIELDS, struct.taggedFields());
+        }
+        return TypeSpec.recordBuilder(struct.className().simpleName())
+                .addModifiers(Modifier.PRIVATE)
+                .recordConstructor(components.build())
+                .build();
+    }
+}
