@@ -4,6 +4,7 @@ import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEnum;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaRetired;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.KafkaUnknown;
@@ -30,6 +31,7 @@ final class OtherProcessors {
             KafkaSchemas.class.getName(),
             KafkaCode.class.getName(),
             KafkaEnum.class.getName(),
+            KafkaRetired.class.getName(),
             KafkaUnknown.class.getName(),
             KafkaValue.class.getName(),
             Generated.class.getName(),

@@ -18,6 +18,7 @@ public final class MessageChecks {
             new FieldTypeCheck(),
             new FlexibleOverrideCheck(),
             new TagCheck(),
+            new RetiredCheck(),
             new NullabilityCheck(),
             new DefaultCheck(),
             new ConversionCheck());

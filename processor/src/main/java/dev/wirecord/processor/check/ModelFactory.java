@@ -78,8 +78,19 @@ public final class ModelFactory {
                 .map(FieldDeclaration::component)
                 .findFirst()
                 .orElse(null);
+        int live = fields.size()
+                - (int) struct.fields().stream()
+                        .filter(struct.retired()::contains)
+                        .count();
         return new StructModel(
-                schema, struct.common(), struct.className(), fields, components, taggedFields, struct.synthetic());
+                schema,
+                struct.common(),
+                struct.className(),
+                fields.subList(0, live),
+                fields.subList(live, fields.size()),
+                components,
+                taggedFields,
+                struct.synthetic());
     }
 
     private FieldModel fieldModel(FieldDeclaration field, StructDeclaration owner) {

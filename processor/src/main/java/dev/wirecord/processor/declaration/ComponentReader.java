@@ -21,6 +21,12 @@ final class ComponentReader {
 
     FieldDeclaration read(RecordComponentElement component, ParamDocs docs) {
         String name = component.getSimpleName().toString();
+        return read(component, name, docs.param(name));
+    }
+
+    /** Reads a component that diagnostics call {@code label}. */
+    FieldDeclaration read(RecordComponentElement component, String label, String about) {
+        String name = component.getSimpleName().toString();
         Element field = RecordElements.fieldBehind(component);
         AnnotationReader annotation = context.annotation(field, KafkaField.class);
         Located<String> kafkaName = annotation.text("name", Character.toUpperCase(name.charAt(0)) + name.substring(1));
@@ -31,7 +37,7 @@ final class ComponentReader {
         JavaType type = read.named(Nullness.annotated(read.name(), List.of(component.asType(), field.asType())));
         checkAbsent(read, use);
         return new FieldDeclaration(
-                name,
+                label,
                 use.anchor(),
                 type,
                 type.struct(),
@@ -46,7 +52,7 @@ final class ComponentReader {
                 annotation.flag("mapKey"),
                 use.wireType(),
                 use.entityType(),
-                type.conversion().meaning().appendTo(docs.param(name)));
+                type.conversion().meaning().appendTo(about));
     }
 
     /** Returns the field's versions. As in Kafka's schemas, a field with {@code tagged} alone exists in just those. */

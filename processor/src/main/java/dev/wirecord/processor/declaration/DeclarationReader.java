@@ -118,6 +118,7 @@ public final class DeclarationReader {
                 element.getRecordComponents().stream()
                         .map(component -> components.read(component, docs))
                         .toList(),
+                new RetiredReader(context, components).read(element),
                 docs.description(),
                 false);
     }

@@ -5,6 +5,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 
 /**
@@ -17,6 +18,7 @@ import javax.lang.model.element.TypeElement;
  * @param versions the versions of its own, {@code "0+"} where none were written
  * @param common whether fields may use it after its last version, or in none
  * @param components all components in order, {@code TaggedFields} among them
+ * @param retired the components of its {@code @KafkaRetired} records
  * @param about the documentation of the record
  * @param synthetic whether the processor made the struct for a Java type; its record is private to the codec
  */
@@ -28,6 +30,7 @@ public record StructDeclaration(
         Located<String> versions,
         boolean common,
         List<FieldDeclaration> components,
+        List<FieldDeclaration> retired,
         String about,
         boolean synthetic) {
 
@@ -37,9 +40,9 @@ public record StructDeclaration(
         return className.hashCode();
     }
 
-    /** The components that are fields, which are all but the one for unknown tagged fields. */
+    /** Returns the fields of the schema: all components but the one for unknown tagged fields, then the retired fields. */
     public List<FieldDeclaration> fields() {
-        return components.stream()
+        return Stream.concat(components.stream(), retired.stream())
                 .filter(component -> component.type().carrier() != Carrier.TAGGED_FIELDS)
                 .toList();
     }

@@ -94,6 +94,7 @@ final class SyntheticStructs {
                         implied("0+", use),
                         false,
                         fields,
+                        List.of(),
                         "",
                         true));
     }

@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEnum;
+import dev.wirecord.annotation.KafkaRetired;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.KafkaValue;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -21,7 +22,7 @@ public final class TypeAnnotations {
 
     /** The annotations that are checked. */
     public static final List<Class<? extends Annotation>> ALL =
-            List.of(KafkaCode.class, KafkaEnum.class, KafkaUnknown.class, KafkaValue.class);
+            List.of(KafkaCode.class, KafkaEnum.class, KafkaRetired.class, KafkaUnknown.class, KafkaValue.class);
 
     private TypeAnnotations() {}
 
@@ -45,7 +46,9 @@ public final class TypeAnnotations {
             }
         } else if (annotation == KafkaValue.class && isRecord) {
             new WrapperReader(context, type).check();
-        } else {
+        } else if (!(annotation == KafkaRetired.class
+                && isRecord
+                && type.getEnclosingElement().getKind() == ElementKind.RECORD)) {
             context.report(
                     context.annotation(element, annotation).anchor(),
                     TypeProblem.MISPLACED_ANNOTATION,
@@ -66,6 +69,9 @@ public final class TypeAnnotations {
     private static String target(Class<?> annotation) {
         if (annotation == KafkaEnum.class) {
             return "an enum";
+        }
+        if (annotation == KafkaRetired.class) {
+            return "a record nested in the message or struct that had the fields";
         }
         return annotation == KafkaValue.class
                 ? "a record with one component"

@@ -1,6 +1,6 @@
 package dev.wirecord.processor.diagnostic;
 
-/** The errors of enums, wrappers, optionals, sealed interfaces and adapters. */
+/** The errors of enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
 public enum TypeProblem implements ProblemType {
     ENUM_WITHOUT_CODES(
             "Enum %s has no codes, and ordinals change when constants move. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or `adapter = ...` on the field if you cannot change it."),
@@ -24,6 +24,7 @@ public enum TypeProblem implements ProblemType {
     ABSENT_VALUE("\"%s\" cannot stand for an empty %s: %s. Write a wire value that no present value has."),
     ADAPTER_METHOD("Adapter %s has no %s. Declare `static %s` in it."),
     DEFAULT_MISSING("%s can be absent on the wire, but has no default: %s. %s."),
+    RETIRED_UNTAGGED("Only tagged fields can be retired, but %s %s. %s."),
     MISPLACED_ANNOTATION("@%s applies only to %s. Move it there, or remove it.");
 
     private final String template;

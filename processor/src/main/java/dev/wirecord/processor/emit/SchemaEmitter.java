@@ -23,7 +23,7 @@ final class SchemaEmitter {
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
                 .returns(RuntimeNames.MESSAGE_SCHEMA);
-        for (StructModel struct : message.structs()) {
+        for (StructModel struct : message.schemaStructs()) {
             String name = struct == message.body() ? localOfBody(message) : local(struct);
             method.addStatement("$T $N = $L", RuntimeNames.STRUCT_SCHEMA, name, struct(struct));
         }
@@ -37,7 +37,7 @@ final class SchemaEmitter {
 
     /** A struct may be named like its message. */
     private static String localOfBody(MessageModel message) {
-        List<String> others = message.structs().stream()
+        List<String> others = message.schemaStructs().stream()
                 .filter(struct -> struct != message.body())
                 .map(SchemaEmitter::local)
                 .toList();
@@ -76,7 +76,7 @@ final class SchemaEmitter {
         if (!struct.schema().versions().equals(Versions.ALL)) {
             code.add(",\n$S", struct.schema().versions());
         }
-        for (FieldModel field : struct.fields()) {
+        for (FieldModel field : struct.schemaFields()) {
             code.add(",\n").add(field(field));
         }
         return code.add(")").build();

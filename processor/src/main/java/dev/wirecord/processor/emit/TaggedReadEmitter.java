@@ -34,7 +34,7 @@ final class TaggedReadEmitter {
     /** Adds the code, behind the run of fields before the section, and what the constructor gets for the unknown fields. */
     void emit(MethodBody body, FixedReadRun run, Map<String, CodeBlock> arguments) {
         List<FieldModel> known = taggedFields(struct);
-        if (known.isEmpty()) {
+        if (known.isEmpty() && struct.retired().isEmpty()) {
             emitWithoutKnown(body, run, arguments);
             return;
         }
@@ -45,6 +45,11 @@ final class TaggedReadEmitter {
         body.statement("int end = in.readTaggedFieldEndIndex()");
         body.begin("switch (tag)");
         known.forEach(field -> emitCase(field, body));
+        for (FieldModel field : struct.retired()) {
+            body.add(CodeBlock.of(
+                    "case $L -> in.skipToIndex(end); // retired\n",
+                    field.schema().tag()));
+        }
         if (struct.keepsTaggedFields()) {
             body.statement("default -> $1N = $1N.add(in, tag, end)", unknownLocal());
             arguments.put(struct.taggedFields(), CodeBlock.of("$N.toTaggedFields()", unknownLocal()));

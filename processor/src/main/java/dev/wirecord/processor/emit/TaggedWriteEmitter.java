@@ -29,11 +29,11 @@ final class TaggedWriteEmitter {
      */
     CodeBlock emit(MethodBody body, FixedWriteRun run) {
         List<FieldModel> known = TaggedReadEmitter.taggedFields(struct);
-        if (known.isEmpty() && struct.keepsTaggedFields()) {
+        if (struct.schema().tagCount() == 0 && struct.keepsTaggedFields()) {
             return run.endWithTaggedFields(body);
         }
         run.end(body);
-        if (known.isEmpty()) {
+        if (known.isEmpty() && !struct.keepsTaggedFields()) {
             return CodeBlock.of("out.putNoTaggedFields(at)");
         }
         body.add(CodeBlock.of("\n"));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A message, and the record that carries it.
@@ -27,15 +28,25 @@ public record MessageModel(MessageSchema schema, StructModel body) {
 
     /** Every struct of the message once, each behind those it contains; the body is the last. */
     public List<StructModel> structs() {
+        return structs(StructModel::fields);
+    }
+
+    private List<StructModel> structs(Function<StructModel, List<FieldModel>> fields) {
         Set<StructModel> structs = new LinkedHashSet<>();
-        collect(body, structs);
+        collect(body, fields, structs);
         return new ArrayList<>(structs);
     }
 
-    private static void collect(StructModel struct, Set<StructModel> into) {
-        for (FieldModel field : struct.fields()) {
+    /** Returns the {@link #structs()} and, in the same order, those that only retired fields have. */
+    public List<StructModel> schemaStructs() {
+        return structs(StructModel::schemaFields);
+    }
+
+    private static void collect(
+            StructModel struct, Function<StructModel, List<FieldModel>> fields, Set<StructModel> into) {
+        for (FieldModel field : fields.apply(struct)) {
             if (field.struct() != null) {
-                collect(field.struct(), into);
+                collect(field.struct(), fields, into);
             }
         }
         into.add(struct);

@@ -3,6 +3,7 @@ package dev.wirecord.processor.model;
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.schema.StructSchema;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A struct, and the record that carries it.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param common whether fields may use it after its last version, or in none
  * @param className the record
  * @param fields the fields in the order of declaration
+ * @param retired the tagged fields that only the schema still has
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
  * @param synthetic whether the struct stands for a Java type; its record is private to the codec, and has no builder
@@ -20,12 +22,14 @@ public record StructModel(
         boolean common,
         ClassName className,
         List<FieldModel> fields,
+        List<FieldModel> retired,
         List<String> components,
         String taggedFields,
         boolean synthetic) {
 
     public StructModel {
         fields = List.copyOf(fields);
+        retired = List.copyOf(retired);
         components = List.copyOf(components);
     }
 
@@ -43,6 +47,11 @@ public record StructModel(
     /** Returns the name of a class that is generated for a record. */
     public static ClassName generatedName(ClassName className, String suffix) {
         return ClassName.get(className.packageName(), String.join("_", className.simpleNames()) + suffix);
+    }
+
+    /** Returns the fields of the schema, in its order: the retired ones are last. */
+    public List<FieldModel> schemaFields() {
+        return Stream.concat(fields.stream(), retired.stream()).toList();
     }
 
     /** Whether the record keeps the tagged fields that it does not know. */

@@ -82,7 +82,7 @@ final class StructReader {
             components.add(FieldReader.taggedFields(owner));
         }
         return new StructDeclaration(
-                null, className, owner.anchor(), name, versions, isCommon, components, about, false);
+                null, className, owner.anchor(), name, versions, isCommon, components, List.of(), about, false);
     }
 
     /** The struct that a field's type names, or null where it names none. One described there is like that around it. */

@@ -1,0 +1,29 @@
+package dev.wirecord.processor.declaration;
+
+import dev.wirecord.annotation.KafkaRetired;
+import java.util.Comparator;
+import java.util.List;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Reads the tagged fields that a record has moved to a nested {@code @KafkaRetired} record. */
+final class RetiredReader {
+
+    private final ReadContext context;
+    private final ComponentReader components;
+
+    RetiredReader(ReadContext context, ComponentReader components) {
+        this.context = context;
+        this.components = components;
+    }
+
+    List<FieldDeclaration> read(TypeElement record) {
+        return ElementFilter.typesIn(record.getEnclosedElements()).stream()
+                .filter(nested -> context.annotation(nested, KafkaRetired.class).isPresent())
+                .flatMap(nested -> nested.getRecordComponents().stream()
+                        .map(component -> components.read(
+                                component, nested.getSimpleName() + "." + component.getSimpleName(), "Retired.")))
+                .sorted(Comparator.comparing(field -> field.tag().value()))
+                .toList();
+    }
+}
