@@ -2,6 +2,7 @@ package dev.wirecord.processor.check;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.RecordElements;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
@@ -90,6 +91,7 @@ public final class ModelFactory {
                 fields.subList(live, fields.size()),
                 components,
                 taggedFields,
+                struct.element() != null && RecordElements.isOverloaded(struct.element()),
                 struct.synthetic());
     }
 

@@ -92,8 +92,9 @@ final class Accessors {
     }
 
     /** Returns the constructor argument for a field that is absent. */
-    CodeBlock defaultArgument(FieldModel field) {
-        return fromWire(field, Defaults.value(field));
+    CodeBlock defaultArgument(StructModel owner, FieldModel field) {
+        CodeBlock wire = Defaults.value(field);
+        return field.isConverted() ? fromWire(field, wire) : Defaults.argument(owner, field, wire);
     }
 
     private CodeBlock converting(FieldModel field, CodeBlock converted) {

@@ -39,6 +39,12 @@ final class BuilderDefaults {
         return field.isConverted() && isLazy(field) ? method(field) : expression(field);
     }
 
+    private CodeBlock argument(StructModel owner, FieldModel field) {
+        return field.isConverted() && owner.overloaded()
+                ? method(field)
+                : Defaults.argument(owner, field, value(field));
+    }
+
     private CodeBlock expression(FieldModel field) {
         return field.isJavaNullByDefault()
                 ? CodeBlock.of("null")
@@ -67,7 +73,7 @@ final class BuilderDefaults {
 
     /** Returns the methods that the emitted values call. */
     List<MethodSpec> methods() {
-        List<MethodSpec> methods = new ArrayList<>(structs.makers(this::value));
+        List<MethodSpec> methods = new ArrayList<>(structs.makers(this::argument));
         methods.addAll(helpers.all());
         return methods;
     }

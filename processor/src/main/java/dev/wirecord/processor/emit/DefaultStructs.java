@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import javax.lang.model.element.Modifier;
 
 /**
@@ -51,7 +51,7 @@ final class DefaultStructs {
     }
 
     /** Methods that make a new struct at every call. */
-    List<MethodSpec> makers(Function<FieldModel, CodeBlock> arguments) {
+    List<MethodSpec> makers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
         return all().stream()
                 .filter(struct -> !struct.synthetic())
                 .map(struct -> method(struct)
@@ -73,11 +73,11 @@ final class DefaultStructs {
     }
 
     /** Methods that make a struct at the first call. Records are immutable, so nothing need guard what is kept. */
-    List<MethodSpec> keepers(Function<FieldModel, CodeBlock> arguments) {
+    List<MethodSpec> keepers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
         return all().stream().map(struct -> keeper(struct, arguments)).toList();
     }
 
-    private MethodSpec keeper(StructModel struct, Function<FieldModel, CodeBlock> arguments) {
+    private MethodSpec keeper(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
         String kept = MethodNames.defaultConstant(struct);
         return method(struct)
                 .addStatement("$T known = $N[0]", struct.className(), kept)

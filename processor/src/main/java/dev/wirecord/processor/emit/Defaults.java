@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -8,6 +9,7 @@ import dev.wirecord.schema.ScalarType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The defaults of fields as wire values in Java source, and the questions whether a value is one. */
@@ -38,19 +40,32 @@ final class Defaults {
         };
     }
 
+    /** Gives the default of a plain field its exact type, if the record has other constructors that it could fit. */
+    static CodeBlock argument(StructModel owner, FieldModel field, CodeBlock value) {
+        if (!owner.overloaded()) {
+            return value;
+        }
+        if (field.schema().isNullByDefault()) {
+            return CodeBlock.of("($T) null", field.javaType());
+        }
+        return field.javaType() instanceof ParameterizedTypeName list
+                ? CodeBlock.of("$T.<$T>of()", List.class, list.typeArguments().get(0))
+                : value;
+    }
+
     private static String elementName(TypeName array) {
         String name = array.toString();
         return name.substring(0, name.length() - "[]".length());
     }
 
     /** An expression for a record all of whose fields hold their defaults, given the expression for each. */
-    static CodeBlock struct(StructModel struct, Function<FieldModel, CodeBlock> defaults) {
+    static CodeBlock struct(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> defaults) {
         List<CodeBlock> arguments = new ArrayList<>();
         for (String component : struct.components()) {
             arguments.add(
                     component.equals(struct.taggedFields())
                             ? CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS)
-                            : defaults.apply(struct.field(component)));
+                            : defaults.apply(struct, struct.field(component)));
         }
         return CodeBlock.of("new $T($L)", struct.className(), CodeBlock.join(arguments, ",$W"));
     }

@@ -102,7 +102,7 @@ final class ReadEmitter {
                 positional(field, struct, local, initialValue(field, tagged), body);
             }
         } else if (!tagged) {
-            return accessors.defaultArgument(field);
+            return accessors.defaultArgument(struct, field);
         }
         return accessors.fromWire(
                 field, tagged && Defaults.isStruct(field) ? orDefault(field, local, struct, locals) : local);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param retired the tagged fields that only the schema still has
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
+ * @param overloaded whether arguments need exactly the components' types to select the canonical constructor
  * @param synthetic whether the struct stands for a Java type; its record is private to the codec, and has no builder
  */
 public record StructModel(
@@ -25,6 +26,7 @@ public record StructModel(
         List<FieldModel> retired,
         List<String> components,
         String taggedFields,
+        boolean overloaded,
         boolean synthetic) {
 
     public StructModel {

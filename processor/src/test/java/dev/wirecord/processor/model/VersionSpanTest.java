@@ -38,7 +38,15 @@ class VersionSpanTest {
         Arrays.stream(fields).map(FieldModel::schema).forEach(schemas::add);
         StructSchema schema = new StructSchema(name, Versions.ALL, schemas);
         return new StructModel(
-                schema, false, ClassName.get("org.example", name), List.of(fields), List.of(), List.of(), null, false);
+                schema,
+                false,
+                ClassName.get("org.example", name),
+                List.of(fields),
+                List.of(),
+                List.of(),
+                null,
+                false,
+                false);
     }
 
     private static List<VersionSpan> spans(String versions, String flexible, StructModel body) {
