@@ -20,6 +20,10 @@ final class Comparisons {
         if (constant instanceof Boolean yes) {
             return CodeBlock.of(yes == equal ? "$L" : "!$L", value);
         }
+        if (constant instanceof Double number && (number.isNaN() || number.equals(-0.0))) {
+            // With ==, nothing equals NaN, and 0.0 would be dropped and read back as -0.0.
+            return CodeBlock.of("$T.compare($L, $L) $L 0", Double.class, value, Literals.of(number), operator);
+        }
         return constant instanceof Number
                 ? CodeBlock.of("$L $L $L", value, operator, Literals.plain(constant))
                 : CodeBlock.of("$L$L.equals($L)", equal ? "" : "!", Literals.of(constant), value);

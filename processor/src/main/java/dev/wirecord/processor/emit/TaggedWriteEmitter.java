@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.schema.ScalarType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,8 +84,19 @@ final class TaggedWriteEmitter {
 
     /** In which versions the field can be written, and when it is. */
     private VersionBranch presence(FieldModel field, MethodBody body) {
-        return body.branch(
-                version -> field.schema().isTagged(version) ? Defaults.isSet(field, value(field)) : CodeBlock.of(""));
+        return body.branch(version -> field.schema().isTagged(version) ? isWritten(field) : CodeBlock.of(""));
+    }
+
+    private CodeBlock isWritten(FieldModel field) {
+        return hasNanDefault(field) ? CodeBlock.of("true") : Defaults.isSet(field, value(field));
+    }
+
+    /** Returns whether the default contains NaN. Kafka always writes such a field, because NaN differs from itself. */
+    private static boolean hasNanDefault(FieldModel field) {
+        return Defaults.isStruct(field)
+                ? field.struct().fields().stream().anyMatch(TaggedWriteEmitter::hasNanDefault)
+                : field.schema().type() == ScalarType.FLOAT64
+                        && ((Double) field.schema().scalarDefault()).isNaN();
     }
 
     private void emitField(FieldModel field, MethodBody body) {
