@@ -30,7 +30,8 @@ final class FailedWrite {
             return invalid.in(codec.name(), version, path(invalid, invalid.fieldPath(), codec, version, message));
         }
         if (exact instanceof UnsupportedVersionException absent) {
-            return absent.in(codec.name(), version, path(absent, absent.fieldPath(), codec, version, message));
+            return AbsentFieldError.withDefault(absent, codec, version)
+                    .in(codec.name(), version, path(absent, absent.fieldPath(), codec, version, message));
         }
         return KafkaCodecException.in(exact, codec.name(), version);
     }

@@ -79,7 +79,7 @@ final class FieldFinder {
     }
 
     /** The struct whose values were refused, empty for the message itself; null when the codec was not generated. */
-    private static @Nullable String refusedStruct(RuntimeException error, MessageCodec<?> codec) {
+    static @Nullable String refusedStruct(RuntimeException error, MessageCodec<?> codec) {
         for (StackTraceElement frame : error.getStackTrace()) {
             Matcher check = CHECK.matcher(frame.getMethodName());
             if (frame.getClassName().equals(codec.getClass().getName()) && check.matches()) {

@@ -59,6 +59,19 @@ public final class UnsupportedVersionException extends KafkaCodecException {
     }
 
     /**
+     * Creates the same error as {@link #fieldNotInVersion(String, String)}, and names the only value that can be omitted.
+     *
+     * @param defaultValue the field's default, as it is written in Java
+     */
+    public static RuntimeException fieldNotInVersion(String field, String versions, String defaultValue) {
+        return new UnsupportedVersionException(new ValueText(
+                field,
+                field,
+                "must be its default, " + defaultValue + ", because only versions " + versions + " have that field",
+                null));
+    }
+
+    /**
      * Creates an error for a null in a field that cannot be null in the version being written.
      *
      * @param field the field that holds it

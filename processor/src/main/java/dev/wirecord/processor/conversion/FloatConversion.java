@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.schema.DefaultValues;
+import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 
 /** {@code float} as float64, the only floating-point type that Kafka has. */
@@ -26,6 +27,11 @@ public record FloatConversion() implements Conversion {
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("$T.toFloat($L)", CodeScope.CONVERSIONS, wire);
+    }
+
+    @Override
+    public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
+        return CodeBlock.of("(float) $L", wire);
     }
 
     @Override

@@ -137,6 +137,17 @@ final class RepresentableEmitter {
     }
 
     private static CodeBlock notInVersion(FieldModel field) {
+        if (field.isConverted() && !field.isJavaNullByDefault() && !BuilderDefaults.isLazy(field)) {
+            // The runtime names the default from the schema, which has only the wire value.
+            CodeBlock value = field.conversion()
+                    .defaultValue(field.schema(), Defaults.value(field), new HelperMethods(List.of()));
+            return CodeBlock.of(
+                    "$T.fieldNotInVersion($S, $S, $S)",
+                    RuntimeNames.UNSUPPORTED_VERSION,
+                    field.component(),
+                    field.schema().versions(),
+                    value.toString().replaceFirst("^([a-z]\\w*\\.)+", ""));
+        }
         return CodeBlock.of(
                 "$T.fieldNotInVersion($S, $S)",
                 RuntimeNames.UNSUPPORTED_VERSION,

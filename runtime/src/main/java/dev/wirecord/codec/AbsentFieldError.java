@@ -1,0 +1,80 @@
+package dev.wirecord.codec;
+
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds the field's default to the error for a value that a version lacks. Programs often pass null there, which is not
+ * the default of a string or list. The schema has the default, so this also works for codecs of earlier releases.
+ */
+final class AbsentFieldError {
+
+    private AbsentFieldError() {}
+
+    /** Returns an error that names the default, or {@code error} if it is of another kind or the field is not found. */
+    static KafkaCodecException withDefault(UnsupportedVersionException error, MessageCodec<?> codec, int version) {
+        String component = error.fieldPath().orElse(null);
+        String struct = FieldFinder.refusedStruct(error, codec);
+        if (component == null || struct == null) {
+            return error;
+        }
+        StructSchema body = codec.schema().body();
+        List<FieldSchema> absent = (struct.isEmpty()
+                        ? Stream.of(body)
+                        : nested(body)
+                                .filter(each -> each.name().equalsIgnoreCase(struct))
+                                .limit(1))
+                .flatMap(each -> each.fields().stream())
+                .filter(field -> !field.isPresent(version) && isAbout(error, component, field))
+                .toList();
+        // Generated code names the component, and a field may have another name.
+        List<FieldSchema> named = absent.stream()
+                .filter(field -> field.name().equalsIgnoreCase(component))
+                .toList();
+        String defaults = (named.isEmpty() ? absent : named)
+                .stream().map(AbsentFieldError::describe).distinct().collect(Collectors.joining(" or "));
+        if (defaults.isEmpty()) {
+            return error;
+        }
+        RuntimeException exact = UnsupportedVersionException.fieldNotInVersion(
+                component, absent.get(0).versions().toString(), defaults);
+        exact.setStackTrace(error.getStackTrace());
+        return (KafkaCodecException) exact;
+    }
+
+    private static boolean isAbout(RuntimeException error, String component, FieldSchema field) {
+        return Objects.equals(
+                error.getMessage(),
+                UnsupportedVersionException.fieldNotInVersion(
+                                component, field.versions().toString())
+                        .getMessage());
+    }
+
+    private static Stream<StructSchema> nested(StructSchema struct) {
+        return struct.fields().stream()
+                .map(FieldSchema::struct)
+                .filter(Objects::nonNull)
+                .flatMap(each -> Stream.concat(Stream.of(each), nested(each)));
+    }
+
+    private static String describe(FieldSchema field) {
+        if (field.isNullByDefault()) {
+            return "null";
+        }
+        if (field.type() instanceof StructSchema struct) {
+            return struct.name() + " with default values";
+        }
+        if (field.type() instanceof ArrayType || field.type() == ScalarType.BYTES) {
+            return "empty";
+        }
+        return field.scalarDefault() instanceof String text ? '"' + text + '"' : String.valueOf(field.scalarDefault());
+    }
+}
