@@ -39,7 +39,9 @@ final class FailedRead {
                 return malformed.in(codec.name(), version);
             }
         }
-        return KafkaCodecException.in(error, codec.name(), version);
+        return error instanceof KafkaCodecException known
+                ? known.in(codec.name(), version)
+                : DecodingContext.addTo(error, codec.name(), version);
     }
 
     private static MalformedMessageException at(MalformedMessageException first, MalformedMessageException error) {

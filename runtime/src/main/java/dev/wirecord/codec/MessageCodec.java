@@ -19,6 +19,9 @@ import java.util.List;
  * Reads and writes one message in all of its versions. Generated codecs extend this class. It does what is the same for
  * every message: it checks the version, and adds the message's name and version to errors.
  *
+ * <p>If the constructor of a message or struct throws during decoding, that exception is rethrown as it is, with a
+ * suppressed exception that names the message and version.
+ *
  * <p>Codecs are immutable and safe for use by many threads.
  *
  * @param <T> the record of the message
