@@ -50,13 +50,15 @@ final class ConversionException extends KafkaCodecException {
      *
      * @param again a reader at the start of the message
      * @param end the offset at which the codec stopped
+     * @param isInDefault whether the codec was creating the default of an absent struct
      */
-    RuntimeException whileReading(MessageCodec<?> codec, int version, ByteReader again, int end) {
+    RuntimeException whileReading(MessageCodec<?> codec, int version, ByteReader again, int end, boolean isInDefault) {
         Fault fault = RejectedField.find(
                 codec.schema(),
                 version,
                 again,
-                new RejectedField.Rejection(struct, field, element, end, reason(unwrap(this)), unwrap(this)));
+                new RejectedField.Rejection(
+                        struct, field, element, isInDefault, end, reason(unwrap(this)), unwrap(this)));
         return fault.error().in(codec.name(), version, fault.path());
     }
 

@@ -1,5 +1,6 @@
 package dev.wirecord.codec;
 
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
@@ -25,8 +26,9 @@ final class FailedRead {
         boolean mayBePassed = isPassed || error instanceof IndexOutOfBoundsException;
         int end = in.offset();
         in.moveTo(start);
-        if (!isPassed && error instanceof ConversionException rejected) {
-            return rejected.whileReading(codec, version, in.copy(), end);
+        boolean isInDefault = error instanceof InvalidValueException;
+        if (!isPassed && (isInDefault ? error.getCause() : error) instanceof ConversionException rejected) {
+            return rejected.whileReading(codec, version, in.copy(), end, isInDefault);
         }
         if (mayBePassed || error instanceof MalformedMessageException) {
             MalformedMessageException malformed = mayBePassed ? in.brokenOff() : (MalformedMessageException) error;

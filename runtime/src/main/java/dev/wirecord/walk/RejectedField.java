@@ -4,8 +4,15 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.StructSchema;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the path and offset of a well-formed value that could not be converted to its Java type. */
 public final class RejectedField implements WalkVisitor {
@@ -16,37 +23,33 @@ public final class RejectedField implements WalkVisitor {
      * @param struct the name of the struct that has the field
      * @param field the field, as it is written in a path
      * @param element the path within the field; empty for the whole field
-     * @param end the offset at which the struct ends
+     * @param isInDefault whether the struct was created as the default of an absent field
+     * @param end the offset at which reading stopped: the end of the struct, unless it is a default
      * @param reason why the value was rejected
      * @param cause the exception that rejected it
      */
-    public record Rejection(String struct, String field, String element, int end, String reason, Throwable cause) {}
+    public record Rejection(
+            String struct,
+            String field,
+            String element,
+            boolean isInDefault,
+            int end,
+            String reason,
+            Throwable cause) {}
 
-    private static final int ABSENT = -1;
-
-    /** A struct that the walk has entered. */
-    private static final class OpenStruct {
-        private final String name;
-        private final int depth;
-        private int fieldOffset = ABSENT;
-
-        OpenStruct(String name, int depth) {
-            this.name = name;
-            this.depth = depth;
-        }
-    }
+    /** A struct that the walk has entered, with the offsets of the fields that it has seen there. */
+    private record OpenStruct(StructSchema schema, int depth, Map<String, Integer> offsets) {}
 
     private final Rejection rejection;
     private final PathFinder position = new PathFinder();
     private final Deque<OpenStruct> open = new ArrayDeque<>();
     private int depth;
-    private OpenStruct owner;
-    private String ownerPath = "";
+    private @Nullable String path;
+    private @Nullable Integer fieldOffset;
 
     private RejectedField(MessageSchema message, Rejection rejection) {
         this.rejection = rejection;
-        this.owner = new OpenStruct(message.name(), 0);
-        open.push(owner);
+        open.push(new OpenStruct(message.body(), 0, new HashMap<>()));
     }
 
     /** Returns the rejection as a fault. If the message is also malformed, that fault is returned: it is the likely cause. */
@@ -58,37 +61,65 @@ public final class RejectedField implements WalkVisitor {
         } catch (MalformedMessageException e) {
             return new Fault(finder.position.path(), e);
         }
-        boolean isAbsent = finder.owner.fieldOffset == ABSENT;
-        int offset = isAbsent ? rejection.end() : finder.owner.fieldOffset;
+        finder.close(in.offset());
+        boolean isAbsent = finder.fieldOffset == null;
+        int offset = Objects.requireNonNullElse(finder.fieldOffset, rejection.end());
         String reason = (isAbsent ? "the field is absent, and its default is invalid: " : "") + rejection.reason();
         MalformedMessageException error = new MalformedMessageException(reason, offset, limit - offset);
         error.initCause(rejection.cause());
-        return new Fault(finder.ownerPath + rejection.field() + rejection.element(), error);
+        return new Fault(Objects.requireNonNullElse(finder.path, rejection.field()) + rejection.element(), error);
     }
 
     @Override
     public void begin(PartKind kind, String name, String type, FieldSchema field, int offset) {
         position.begin(kind, name, type, field, offset);
         depth++;
-        if (kind.isFieldItself() && Place.component(name).equals(rejection.field())) {
-            open.element().fieldOffset = offset;
+        if (kind.isFieldItself()) {
+            open.element().offsets().put(Place.component(name), offset);
         }
         if ((kind == PartKind.STRUCT || kind == PartKind.ELEMENT) && field.struct() != null) {
-            open.push(new OpenStruct(field.struct().name(), depth));
+            open.push(new OpenStruct(field.struct(), depth, new HashMap<>()));
         }
     }
 
     @Override
     public void end(int offset) {
-        if (open.element().depth == depth) {
-            OpenStruct struct = open.pop();
-            if (ownerPath.isEmpty() && offset == rejection.end() && struct.name.equals(rejection.struct())) {
-                owner = struct;
-                ownerPath = position.path() + ".";
-            }
+        if (open.element().depth() == depth) {
+            close(offset);
         }
         depth--;
         position.end(offset);
+    }
+
+    private void close(int offset) {
+        OpenStruct struct = open.pop();
+        if (path != null || offset < rejection.end()) {
+            return;
+        }
+        String prefix = open.isEmpty() ? "" : position.path() + ".";
+        if (rejection.isInDefault()) {
+            path = findDefault(struct.schema(), struct.offsets().keySet(), prefix)
+                    .orElse(null);
+        } else if (struct.schema().name().equals(rejection.struct())) {
+            path = prefix + rejection.field();
+            fieldOffset = struct.offsets().get(rejection.field());
+        }
+    }
+
+    /** Returns the path of the rejected field within the defaults of the fields that are not {@code present}. */
+    private Optional<String> findDefault(StructSchema owner, Set<String> present, String prefix) {
+        for (FieldSchema field : owner.fields()) {
+            String name = Place.component(field.name());
+            if (field.type() instanceof StructSchema struct && !field.isNullByDefault() && !present.contains(name)) {
+                Optional<String> found = struct.name().equals(rejection.struct())
+                        ? Optional.of(prefix + name + "." + rejection.field())
+                        : findDefault(struct, Set.of(), prefix + name + ".");
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
