@@ -5,6 +5,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.declaration.DeclarationReader;
+import dev.wirecord.processor.declaration.TypeAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
@@ -16,6 +17,8 @@ import java.lang.annotation.Annotation;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
@@ -43,7 +46,11 @@ public final class CodecProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedAnnotationTypes() {
-        return Set.of(KafkaMessage.class.getName(), KafkaStruct.class.getName(), KafkaField.class.getName());
+        return Stream.concat(
+                        Stream.of(KafkaMessage.class, KafkaStruct.class, KafkaField.class),
+                        TypeAnnotations.ALL.stream())
+                .map(Class::getName)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -58,6 +65,7 @@ public final class CodecProcessor extends AbstractProcessor {
             companions = new CompanionWriter(processingEnv, compiled, writer());
         }
         reportStrays(round);
+        checkTypeAnnotations(round);
         Set<String> types = new LinkedHashSet<>(waiting);
         waiting.clear();
         types.addAll(annotatedTypes(round, KafkaMessage.class));
@@ -111,7 +119,7 @@ public final class CodecProcessor extends AbstractProcessor {
         }
         TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
         writer().write(message.codecName(), codec, type);
-        message.structs().forEach(companions::add);
+        message.structs().stream().filter(struct -> !struct.synthetic()).forEach(companions::add);
         return true;
     }
 
@@ -132,6 +140,12 @@ public final class CodecProcessor extends AbstractProcessor {
         }
         reporter.print(pipeline.diagnostics(), processingEnv.getMessager());
         return true;
+    }
+
+    private void checkTypeAnnotations(RoundEnvironment round) {
+        for (Diagnostics diagnostics : TypeAnnotations.check(elements(), round)) {
+            reporter.print(diagnostics, processingEnv.getMessager());
+        }
     }
 
     private void reportStrays(RoundEnvironment round) {

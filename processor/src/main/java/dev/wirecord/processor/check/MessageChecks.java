@@ -36,6 +36,7 @@ public final class MessageChecks {
         VersionSyntaxCheck.check(struct, diagnostics);
         NameCheck.check(struct, diagnostics);
         FieldTypeCheck.check(struct, false, diagnostics);
+        NullabilityCheck.check(struct, diagnostics);
         DefaultCheck.check(struct, diagnostics);
     }
 }

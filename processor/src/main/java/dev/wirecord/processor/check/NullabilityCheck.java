@@ -63,9 +63,6 @@ final class NullabilityCheck implements MessageCheck {
 
     private static String optionalAdvice(FieldDeclaration field) {
         String type = KafkaTypes.named(field);
-        if (type.matches("Optional(Int|Long|Double|<.*)")) {
-            return "";
-        }
         String boxed = type.equals("int") ? "Integer" : Character.toUpperCase(type.charAt(0)) + type.substring(1);
         boolean isSchema = !field.anchor().place().isEmpty();
         return " To make an unreleased field optional, also "
@@ -82,7 +79,10 @@ final class NullabilityCheck implements MessageCheck {
     /** Where types have no null unless they say so, a field that can be null has to say so. */
     private static void warnOfUnsaid(FieldDeclaration field, Diagnostics diagnostics) {
         Versions nullable = Ranges.read(field.nullable()).orElse(Versions.NONE);
-        if (!nullable.isNone() && KafkaTypes.canBeNull(field) && !field.type().saysNullable()) {
+        if (!nullable.isNone()
+                && KafkaTypes.canBeNull(field)
+                && !field.type().saysNullable()
+                && !field.type().isOptional()) {
             String type = KafkaTypes.named(field);
             // A type annotation goes before the simple name: Outer.@Nullable Inner.
             String remedy = type.endsWith("[]")
@@ -93,15 +93,16 @@ final class NullabilityCheck implements MessageCheck {
     }
 
     private static void noteIdle(FieldDeclaration component, Diagnostics diagnostics) {
-        boolean isField = component.type().carrier() != Carrier.TAGGED_FIELDS;
-        boolean isNeverNull =
-                Ranges.read(component.nullable()).filter(Versions::isNone).isPresent();
+        boolean takesNullable = component.type().carrier() != Carrier.TAGGED_FIELDS
+                && !component.type().isOptional();
+        boolean isNeverNull = component.type().isOptional()
+                || Ranges.read(component.nullable()).filter(Versions::isNone).isPresent();
         if (component.type().carrier() != Carrier.NONE && isNeverNull) {
             diagnostics.report(
                     component.anchor(),
                     Problem.NULLABLE_IDLE,
                     component.component(),
-                    isField && KafkaTypes.canBeNull(component) ? nullableAdvice(component) : "");
+                    takesNullable && KafkaTypes.canBeNull(component) ? nullableAdvice(component) : "");
         }
     }
 

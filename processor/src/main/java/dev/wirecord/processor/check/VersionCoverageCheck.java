@@ -31,6 +31,10 @@ final class VersionCoverageCheck implements MessageCheck {
         }
         StructVersions reached = new StructVersions(message);
         for (StructDeclaration struct : Structs.of(message)) {
+            if (struct.synthetic() && !struct.taggedFields().isEmpty() && !flexible.contains(reached.of(struct))) {
+                // ConversionCheck reports a sealed interface outside the flexible versions.
+                continue;
+            }
             for (FieldDeclaration field : struct.fields()) {
                 Ranges.read(field.versions())
                         .map(written -> reached.range(struct, written))

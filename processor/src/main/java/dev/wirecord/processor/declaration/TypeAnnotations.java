@@ -9,12 +9,18 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.lang.annotation.Annotation;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
 /** Checks the annotations of Java types where they are written, so that a library's errors do not wait for its users. */
@@ -24,57 +30,86 @@ public final class TypeAnnotations {
     public static final List<Class<? extends Annotation>> ALL =
             List.of(KafkaCode.class, KafkaEnum.class, KafkaRetired.class, KafkaUnknown.class, KafkaValue.class);
 
-    private TypeAnnotations() {}
+    private final Elements elements;
+    private final Diagnostics misplaced = new Diagnostics();
+    private final Set<TypeElement> types = new LinkedHashSet<>();
 
-    /** Returns the problems of one annotated element; none while a type or constant that it names does not exist. */
-    public static Diagnostics check(Elements elements, Element element, Class<?> annotation) {
-        Diagnostics diagnostics = new Diagnostics();
-        TypeElement type = (TypeElement)
-                (element instanceof TypeElement ? element : Objects.requireNonNull(element.getEnclosingElement()));
-        ReadContext context = new ReadContext(elements, diagnostics, type);
-        boolean isCode = annotation == KafkaCode.class || annotation == KafkaUnknown.class;
-        boolean isRecord = element.getKind() == ElementKind.RECORD;
-        List<TypeElement> sealed = sealedInterfaces(type, context);
-        if (isCode
-                ? element.getKind() == ElementKind.ENUM_CONSTANT
-                : annotation == KafkaEnum.class && element.getKind() == ElementKind.ENUM) {
-            new EnumReader(context, type).check(SourceAnchor.at(type));
-        } else if (isCode && isRecord && !sealed.isEmpty()) {
-            // With several interfaces, only a field says which one the codes are for.
-            if (sealed.size() == 1) {
-                new SealedReader(context, sealed.get(0)).check(SourceAnchor.at(sealed.get(0)));
-            }
-        } else if (annotation == KafkaValue.class && isRecord) {
-            new WrapperReader(context, type).check();
-        } else if (!(annotation == KafkaRetired.class
-                && isRecord
-                && type.getEnclosingElement().getKind() == ElementKind.RECORD)) {
-            context.report(
-                    context.annotation(element, annotation).anchor(),
-                    TypeProblem.MISPLACED_ANNOTATION,
-                    annotation.getSimpleName(),
-                    target(annotation));
-        }
-        return context.isUnresolved() ? new Diagnostics() : diagnostics;
+    private TypeAnnotations(Elements elements) {
+        this.elements = elements;
     }
 
-    private static List<TypeElement> sealedInterfaces(TypeElement type, ReadContext context) {
-        return type.getInterfaces().stream()
-                .filter(each -> !context.noteUnresolved(each))
-                .map(each -> (TypeElement) ((DeclaredType) each).asElement())
-                .filter(SealedReader::isSealedInterface)
+    /** Returns the problems of the round's annotated elements. */
+    public static List<Diagnostics> check(Elements elements, RoundEnvironment round) {
+        TypeAnnotations found = new TypeAnnotations(elements);
+        ALL.forEach(annotation ->
+                round.getElementsAnnotatedWith(annotation).forEach(element -> found.add(element, annotation)));
+        return Stream.concat(Stream.of(found.misplaced), found.types.stream().map(found::checkType))
                 .toList();
     }
 
-    private static String target(Class<?> annotation) {
-        if (annotation == KafkaEnum.class) {
-            return "an enum";
-        }
+    private void add(Element element, Class<?> annotation) {
+        Element owner = Objects.requireNonNull(element.getEnclosingElement());
+        boolean isRecord = element.getKind() == ElementKind.RECORD;
         if (annotation == KafkaRetired.class) {
-            return "a record nested in the message or struct that had the fields";
+            require(
+                    isRecord && owner.getKind() == ElementKind.RECORD,
+                    element,
+                    annotation,
+                    "a record nested in the message or struct that had the fields");
+        } else if (annotation == KafkaEnum.class) {
+            if (require(element.getKind() == ElementKind.ENUM, element, annotation, "an enum")) {
+                types.add((TypeElement) element);
+            }
+        } else if (annotation == KafkaValue.class) {
+            if (require(isRecord, element, annotation, "a record with one component")) {
+                types.add((TypeElement) element);
+            }
+        } else if (element.getKind() == ElementKind.ENUM_CONSTANT) {
+            types.add((TypeElement) owner);
+        } else {
+            addCase(element, annotation, isRecord ? ((TypeElement) element).getInterfaces() : List.of());
         }
-        return annotation == KafkaValue.class
-                ? "a record with one component"
-                : "an enum constant, or a record that implements a sealed interface";
+    }
+
+    private void addCase(Element element, Class<?> annotation, List<? extends TypeMirror> interfaces) {
+        if (interfaces.stream().anyMatch(each -> each.getKind() == TypeKind.ERROR)) {
+            return;
+        }
+        List<TypeElement> sealed = interfaces.stream()
+                .map(each -> (TypeElement) ((DeclaredType) each).asElement())
+                .filter(SealedReader::isSealedInterface)
+                .toList();
+        require(
+                !sealed.isEmpty(),
+                element,
+                annotation,
+                "an enum constant, or a record that implements a sealed interface");
+        // With several interfaces, only a field says which one the codes are for.
+        if (sealed.size() == 1) {
+            types.addAll(sealed);
+        }
+    }
+
+    private boolean require(boolean isPlaced, Element element, Class<?> annotation, String target) {
+        if (!isPlaced) {
+            misplaced.report(
+                    DeclarationReader.anchor(element, annotation),
+                    TypeProblem.MISPLACED_ANNOTATION,
+                    annotation.getSimpleName(),
+                    target);
+        }
+        return isPlaced;
+    }
+
+    private Diagnostics checkType(TypeElement type) {
+        Diagnostics diagnostics = new Diagnostics();
+        ReadContext context = new ReadContext(elements, diagnostics, type);
+        switch (type.getKind()) {
+            case ENUM -> new EnumReader(context, type).check(SourceAnchor.at(type));
+            case RECORD -> new WrapperReader(context, type).check();
+            default -> new SealedReader(context, type).check(SourceAnchor.at(type));
+        }
+        // What names a type or constant of a later round is checked with the message that uses it.
+        return context.isUnresolved() ? new Diagnostics() : diagnostics;
     }
 }

@@ -24,10 +24,11 @@ public final class Diagnostics {
      * @param facts what its sentences want to know
      */
     public void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
-        // What a schema has is meant, and these two are still worth a note.
+        // What a schema has is meant, and these are still worth a note.
         boolean isSaid = problem.kind() == Kind.ERROR
                 || problem == Problem.SCHEMA_ENTITY_TYPE
-                || problem == Problem.SCHEMA_KEY_MISSING;
+                || problem == Problem.SCHEMA_KEY_MISSING
+                || problem == Problem.DEFAULT_UNENCODABLE;
         if (isSaid || !anchor.isMeant()) {
             found.add(new Found(anchor, problem.kind(), problem.text(anchor.place(), facts)));
         }
