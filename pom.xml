@@ -24,6 +24,7 @@
     <module>runtime</module>
     <module>processor</module>
     <module>src/oracle</module>
+    <module>src/types</module>
     <module>samples</module>
     <module>catalog</module>
     <module>src/browser</module>
