@@ -72,6 +72,12 @@ final class ClassOutput {
                 .isPresent();
     }
 
+    /** Returns whether the type is on the class path, and neither compiled now nor left here by an earlier compilation. */
+    boolean isElsewhere(String name, CompiledTypes compiled) {
+        TypeElement type = environment.getElementUtils().getTypeElement(name);
+        return type != null && !compiled.has(type) && !has(type);
+    }
+
     /**
      * Whether the classes are tests. Nothing but the folder's name says so: {@code target/test-classes}, {@code
      * build/classes/java/integrationTest}, {@code bin/test}, {@code out/test/<module>}.

@@ -79,8 +79,7 @@ public final class OpeningProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(
-                ProviderProcessor.PROVIDER_OPTION, ProviderProcessor.LOCK_OPTION, SchemasProcessor.SCHEMAS_OPTION);
+        return Set.of(ProviderProcessor.PROVIDER_OPTION, LockSession.LOCK_OPTION, SchemasProcessor.SCHEMAS_OPTION);
     }
 
     @Override

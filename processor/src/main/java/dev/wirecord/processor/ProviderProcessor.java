@@ -10,7 +10,6 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.ProviderEmitter;
-import dev.wirecord.processor.lock.WireLock;
 import dev.wirecord.processor.model.MessageModel;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +35,7 @@ import javax.lang.model.util.Elements;
  * module-info} that should not change. Messages that other processors write when it is there already get one of their
  * own, named after the first of them in any case.
  *
- * <p>{@value #LOCK_OPTION} names the wire lock. A refused edit is an error like any other, so that the codec written before
+ * <p>{@value LockSession#LOCK_OPTION} names the wire lock. A refused edit is an error like any other, so that the codec written before
  * it never leaves the build.
  *
  * <p>Build tools hand both options to the compilation of tests, too. A provider or a lock that belongs to the main sources
@@ -45,7 +44,6 @@ import javax.lang.model.util.Elements;
 public final class ProviderProcessor extends AbstractProcessor {
 
     static final String PROVIDER_OPTION = "wirecord.provider";
-    static final String LOCK_OPTION = "wirecord.lock";
 
     private final Set<String> messages = new TreeSet<>();
     private final Set<String> listed = new TreeSet<>();
@@ -56,7 +54,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     private boolean isClean = true;
     private ClassOutput output;
     private MessageIndex index;
-    private WireLock lock;
+    private LockSession lock;
 
     /** For the compiler, which makes the instance itself. */
     public ProviderProcessor() {}
@@ -70,7 +68,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(PROVIDER_OPTION, LOCK_OPTION);
+        return Set.of(PROVIDER_OPTION, LockSession.LOCK_OPTION);
     }
 
     @Override
@@ -81,6 +79,10 @@ public final class ProviderProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
+        if (lock == null) {
+            lock = new LockSession(processingEnv, compiled, reporter);
+        }
+        lock.add(round);
         int before = messages.size();
         round.getElementsAnnotatedWith(KafkaMessage.class).forEach(type -> messages.add(type.toString()));
         // New messages may bring more with the next round, and codecs written in this one are seen in the next. What is
@@ -116,7 +118,7 @@ public final class ProviderProcessor extends AbstractProcessor {
         DistinctKeys.check(complete, diagnostics);
         ResponseVersionsCheck.check(
                 complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
-        checkLock(complete, diagnostics);
+        lock.check(complete, output, diagnostics);
         print(diagnostics);
         List<ListedMessage> added = complete.stream()
                 .filter(message -> !listed.contains(message.type().toString()))
@@ -145,39 +147,9 @@ public final class ProviderProcessor extends AbstractProcessor {
                 .toList();
     }
 
-    private void checkLock(List<ListedMessage> complete, Diagnostics diagnostics) {
-        String file = processingEnv.getOptions().get(LOCK_OPTION);
-        if (file != null && !complete.isEmpty()) {
-            WireLock found = new WireLock(file, SourceAnchor.at(complete.get(0).type()), diagnostics);
-            if (isOurs(found)) {
-                lock = found;
-                complete.forEach(message -> lock.add(message.model(), message.declaration()));
-            }
-        }
-    }
-
-    /**
-     * Whether the lock is meant for this compilation, and not for one on the class path. Tests begin none, as it would be
-     * that of main sources without messages.
-     */
-    private boolean isOurs(WireLock found) {
-        Set<String> records = found.records();
-        return output.isOfTests()
-                ? !records.isEmpty() && records.stream().noneMatch(this::isElsewhere)
-                : records.isEmpty() || !records.stream().allMatch(this::isElsewhere);
-    }
-
-    /** Whether the type is on the class path and neither compiled here nor left here by an earlier compilation. */
-    private boolean isElsewhere(String name) {
-        TypeElement type = elements().getTypeElement(name);
-        return type != null && !compiled.has(type) && !output.has(type);
-    }
-
     /** Does what must wait for the last message. */
     private void finish(boolean isBroken) {
-        if (lock != null) {
-            print(lock.finish(record -> elements().getTypeElement(record) == null, isBroken));
-        }
+        lock.finish(isBroken);
         if (!providers.isEmpty()) {
             List<TypeElement> types =
                     provided.stream().map(elements()::getTypeElement).toList();
@@ -199,7 +171,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     private Optional<ClassName> providerName(ListedMessage first, ListedMessage compiledHere) {
         String named = processingEnv.getOptions().get(PROVIDER_OPTION);
         ClassName standard = standardName(first.model().body().generatedName("CodecProvider"));
-        if (named == null || !providers.isEmpty() || isElsewhere(named)) {
+        if (named == null || !providers.isEmpty() || output.isElsewhere(named, compiled)) {
             return Optional.of(standard);
         }
         Diagnostics diagnostics = new Diagnostics();

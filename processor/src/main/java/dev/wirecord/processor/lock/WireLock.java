@@ -25,7 +25,7 @@ public final class WireLock {
     private final SourceAnchor anchor;
     private final Diagnostics diagnostics;
     private final TreeMap<String, LockedMessage> locked;
-    private final TreeMap<String, LockedMessage> messages = new TreeMap<>();
+    private final TreeMap<String, LockedMessage> updated;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -37,6 +37,7 @@ public final class WireLock {
         this.anchor = anchor;
         this.diagnostics = diagnostics;
         this.locked = read();
+        this.updated = new TreeMap<>(locked);
     }
 
     /** The records whose messages are locked. */
@@ -53,7 +54,7 @@ public final class WireLock {
         }
         Versions versions = versionsToLock(message.schema(), before);
         if (before != null || !versions.isNone()) {
-            messages.put(now.record(), LockedLayouts.clipped(now, versions));
+            updated.put(now.record(), LockedLayouts.clipped(now, versions));
         }
     }
 
@@ -70,34 +71,31 @@ public final class WireLock {
     }
 
     /**
-     * Refuses a lock on a record that is no more, and writes what has been added, unless an edit was refused.
+     * Reports locked messages that no longer exist, and returns all diagnostics so far.
      *
-     * @param isGone whether there is no record of that name: one that was not added may have no part in this compilation
-     * @param isBroken whether the compilation fails: what does not compile is not released, and need not be kept
-     * @return what was found here and before
+     * @param isGone tests a record name; a record that was not added may just be outside an incremental compilation
      */
-    public Diagnostics finish(Predicate<String> isGone, boolean isBroken) {
-        locked.keySet().stream()
-                .filter(record -> !messages.containsKey(record) && isGone.test(record))
+    public Diagnostics checkRemoved(Predicate<String> isGone) {
+        updated.keySet().stream()
+                .filter(isGone)
                 .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_GONE, record, name()));
-        if (!isBroken && diagnostics.isClean()) {
-            write();
-        }
         return diagnostics;
     }
 
-    private void write() {
-        TreeMap<String, LockedMessage> all = new TreeMap<>(locked);
-        all.putAll(messages);
-        if (all.equals(locked)) {
-            return;
-        }
+    /** Returns whether the file already has everything that was added. */
+    public boolean isUpToDate() {
+        return updated.equals(locked);
+    }
+
+    /** Replaces the file, and returns all diagnostics so far. */
+    public Diagnostics write() {
         try {
-            Files.writeString(Path.of(file), LockText.print(all.values()));
+            AtomicFile.write(Path.of(file), LockText.print(updated.values()));
         } catch (IOException e) {
             diagnostics.report(
                     anchor, LockProblem.LOCK_FILE, file, "written", e.getClass().getSimpleName());
         }
+        return diagnostics;
     }
 
     private Path name() {

@@ -1,0 +1,49 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A lock file, and clean or incremental builds that use it. */
+abstract class LockFixture {
+
+    @TempDir
+    Path folder;
+
+    Path lock() {
+        return folder.resolve("wire.lock");
+    }
+
+    /** Creates an empty output directory. Compiling into it a second time is an incremental build. */
+    Workspace clean(String... options) throws IOException {
+        Workspace workspace =
+                new Workspace(Files.createTempDirectory(folder, "classes")).withOption("-Awirecord.lock=" + lock());
+        List.of(options).forEach(workspace::withOption);
+        return workspace;
+    }
+
+    /** Returns the first line of each block. */
+    List<String> blocks() throws IOException {
+        return Files.readAllLines(lock()).stream()
+                .filter(line -> line.contains(", versions "))
+                .toList();
+    }
+
+    void assertRejected(String error, Workspace workspace, JavaFileObject... sources) throws IOException {
+        String before = Files.exists(lock()) ? Files.readString(lock()) : null;
+        String log = workspace.compile(sources);
+        assertTrue(log.contains(error) && log.contains("error"), log);
+        assertEquals(before, Files.exists(lock()) ? Files.readString(lock()) : null);
+    }
+
+    static void assertCompiles(Workspace workspace, JavaFileObject... sources) {
+        assertEquals("", workspace.compile(sources));
+    }
+}
