@@ -1,14 +1,17 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.lock.WireLock;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the wire lock to one compilation: decides whether the lock applies, and when it is written. */
@@ -49,6 +52,11 @@ final class LockSession {
         WireLock found = new WireLock(file, SourceAnchor.at(messages.get(0).type()), diagnostics);
         if (applies(found.records(), output)) {
             lock = found;
+            // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
+            Predicate<String> keepsBlock = record -> message(record)
+                    .filter(type -> compiled.has(type) || !output.has(type))
+                    .isPresent();
+            messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             messages.forEach(message -> found.add(message.model(), message.declaration()));
         }
     }
@@ -59,8 +67,7 @@ final class LockSession {
         if (checked == null) {
             return;
         }
-        Diagnostics diagnostics =
-                checked.checkRemoved(record -> environment.getElementUtils().getTypeElement(record) == null);
+        Diagnostics diagnostics = checked.checkRemoved(record -> message(record).isEmpty());
         print(diagnostics);
         if (errorRaised || !diagnostics.isClean() || checked.isUpToDate()) {
             return;
@@ -80,7 +87,15 @@ final class LockSession {
         Predicate<String> isElsewhere = record -> output.isElsewhere(record, compiled);
         return output.isOfTests()
                 ? !records.isEmpty() && records.stream().noneMatch(isElsewhere)
-                : records.isEmpty() || !records.stream().allMatch(isElsewhere);
+                : records.isEmpty()
+                        || !records.stream()
+                                .allMatch(isElsewhere.and(
+                                        record -> message(record).isPresent()));
+    }
+
+    private Optional<TypeElement> message(String record) {
+        return Optional.ofNullable(environment.getElementUtils().getTypeElement(record))
+                .filter(type -> type.getAnnotation(KafkaMessage.class) != null);
     }
 
     private void print(Diagnostics diagnostics) {

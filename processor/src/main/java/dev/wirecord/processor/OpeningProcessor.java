@@ -11,6 +11,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.tools.Diagnostic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Comes first and sees every compilation, also those without messages: tests are compiled with the arguments of the main
@@ -58,6 +59,8 @@ public final class OpeningProcessor extends AbstractProcessor {
     private static final Set<Elements> OPENED =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+    private @Nullable OrphanedLockCheck lockCheck;
+
     /** For the compiler, which makes the instance itself. */
     public OpeningProcessor() {}
 
@@ -70,6 +73,11 @@ public final class OpeningProcessor extends AbstractProcessor {
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
         OPENED.add(environment.getElementUtils());
+        boolean usesLock =
+                environment.getOptions().keySet().stream().anyMatch(key -> key.startsWith(LockSession.LOCK_OPTION));
+        if (usesLock && LIBRARIES.stream().noneMatch(Library::isMissing)) {
+            lockCheck = new OrphanedLockCheck();
+        }
     }
 
     @Override
@@ -95,6 +103,9 @@ public final class OpeningProcessor extends AbstractProcessor {
                 .map(Library::artifact)
                 .toList();
         if (missing.isEmpty()) {
+            if (lockCheck != null) {
+                lockCheck.process(processingEnv, annotations, round);
+            }
             return false;
         }
         if (!round.processingOver()) {

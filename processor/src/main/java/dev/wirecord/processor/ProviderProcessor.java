@@ -84,7 +84,11 @@ public final class ProviderProcessor extends AbstractProcessor {
         }
         lock.add(round);
         int before = messages.size();
-        round.getElementsAnnotatedWith(KafkaMessage.class).forEach(type -> messages.add(type.toString()));
+        round.getElementsAnnotatedWith(KafkaMessage.class).stream()
+                .map(Element::toString)
+                // Records in compact source files cannot be looked up by name; CodecProcessor reports them.
+                .filter(name -> elements().getTypeElement(name) != null)
+                .forEach(messages::add);
         // New messages may bring more with the next round, and codecs written in this one are seen in the next. What is
         // written in the round after that is still compiled by javac, in the last it is not. A message that comes later
         // yet gets a provider beside the first.

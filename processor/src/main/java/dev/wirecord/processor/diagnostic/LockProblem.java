@@ -4,7 +4,7 @@ package dev.wirecord.processor.diagnostic;
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
     LOCK_MESSAGE_GONE(
-            "%s is locked, and there is no such record. Put it back, or edit its block in %s: write the record's new name, or take the block out."),
+            "%s is locked, but no @KafkaMessage record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
     LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
     LOCK_FIELD_NEW(
             "%s is new, and versions %s are locked without it. Write `versions = \"%s\"`, and raise the message to \"%s\"."),

@@ -18,13 +18,17 @@ final class LockedLayouts {
     /** The message with all of its fields, those too that no version has. */
     static LockedMessage of(MessageModel message) {
         MessageSchema schema = message.schema();
-        String key = schema.apiKey() == MessageSchema.NO_API_KEY ? "" : " " + schema.apiKey();
         return new LockedMessage(
                 message.body().className().canonicalName(),
-                schema.type().kafkaName() + key,
+                api(schema),
                 schema.versions(),
                 schema.flexible(),
                 fields(message.body(), schema.flexible()));
+    }
+
+    /** Formats the message type and the API key, if there is one. */
+    static String api(MessageSchema schema) {
+        return schema.type().kafkaName() + (schema.apiKey() == MessageSchema.NO_API_KEY ? "" : " " + schema.apiKey());
     }
 
     /** The message as the lock has it when those versions are locked. */

@@ -1,5 +1,7 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 
@@ -16,5 +18,20 @@ record LockedMessage(String record, String api, Versions versions, Versions flex
 
     LockedMessage {
         fields = List.copyOf(fields);
+    }
+
+    /** Returns whether the message has this block's key. The keys of log records are scoped by package. */
+    boolean hasKeyOf(MessageModel message) {
+        MessageType type = message.schema().type();
+        boolean isApi = type == MessageType.REQUEST || type == MessageType.RESPONSE;
+        return type.hasApiKey()
+                && api.equals(LockedLayouts.api(message.schema()))
+                && (isApi || isIn(message.body().className().packageName()));
+    }
+
+    /** The record may no longer exist, so only capitalization distinguishes an enclosing class from a subpackage. */
+    private boolean isIn(String packageName) {
+        String prefix = packageName.isEmpty() ? "" : packageName + ".";
+        return record.startsWith(prefix) && record.substring(prefix.length()).matches("[^.]+|\\p{Lu}.*");
     }
 }

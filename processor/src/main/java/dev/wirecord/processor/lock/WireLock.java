@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -45,10 +46,26 @@ public final class WireLock {
         return Set.copyOf(locked.keySet());
     }
 
+    /**
+     * Renames the block of a key that has moved to this message, unless the message has a block already.
+     *
+     * @param keepsBlock whether the named record is still a message that needs its own block
+     */
+    public void followKey(MessageModel message, Predicate<String> keepsBlock) {
+        String record = message.body().className().canonicalName();
+        if (!updated.containsKey(record)) {
+            updated.entrySet().stream()
+                    .filter(block -> block.getValue().hasKeyOf(message) && !keepsBlock.test(block.getKey()))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .ifPresent(previous -> updated.put(record, updated.remove(previous)));
+        }
+    }
+
     /** Compares a message with the lock, and puts what it adds into it. */
     public void add(MessageModel message, MessageDeclaration declaration) {
         LockedMessage now = LockedLayouts.of(message);
-        LockedMessage before = locked.get(now.record());
+        LockedMessage before = updated.get(now.record());
         if (before != null) {
             LockCheck.check(before, now, declaration, diagnostics);
         }

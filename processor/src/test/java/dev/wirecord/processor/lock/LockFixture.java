@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,6 +42,15 @@ abstract class LockFixture {
         String log = workspace.compile(sources);
         assertTrue(log.contains(error) && log.contains("error"), log);
         assertEquals(before, Files.exists(lock()) ? Files.readString(lock()) : null);
+    }
+
+    /** Declares a top-level message; {@code attributes} begins with the name of its type. */
+    static JavaFileObject declare(String name, String attributes, String components) {
+        String simpleName = name.substring(name.lastIndexOf('.') + 1);
+        return source(
+                name,
+                "@KafkaMessage(type = MessageType.%s) public record %s(%s) {}"
+                        .formatted(attributes, simpleName, components));
     }
 
     static void assertCompiles(Workspace workspace, JavaFileObject... sources) {

@@ -1,0 +1,49 @@
+package dev.wirecord.processor;
+
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.lock.WireLock;
+import java.util.Set;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the lock in a compilation without messages, for which the compiler does not run {@link ProviderProcessor}. */
+final class OrphanedLockCheck {
+
+    private final CompiledTypes compiled = new CompiledTypes();
+    private @Nullable TypeElement firstType;
+    private boolean hasMessages;
+
+    /** Reports, in the last round, locked records that have lost their annotation. */
+    void process(ProcessingEnvironment environment, Set<? extends TypeElement> annotations, RoundEnvironment round) {
+        compiled.add(round);
+        hasMessages |= annotations.stream()
+                .anyMatch(type -> type.getQualifiedName().contentEquals(KafkaMessage.class.getName()));
+        if (firstType == null) {
+            firstType = ElementFilter.typesIn(round.getRootElements()).stream()
+                    .findFirst()
+                    .orElse(null);
+        }
+        if (round.processingOver() && !round.errorRaised() && !hasMessages && firstType != null) {
+            new Reporter().print(check(environment, SourceAnchor.at(firstType)), environment.getMessager());
+        }
+    }
+
+    private Diagnostics check(ProcessingEnvironment environment, SourceAnchor anchor) {
+        Diagnostics diagnostics = new Diagnostics();
+        String file = environment.getOptions().get(LockSession.LOCK_OPTION);
+        if (file != null) {
+            new WireLock(file, anchor, diagnostics).checkRemoved(record -> {
+                TypeElement type = environment.getElementUtils().getTypeElement(record);
+                // A module may inherit the option without seeing the locked records.
+                return type != null && compiled.has(type);
+            });
+        }
+        return diagnostics;
+    }
+}
