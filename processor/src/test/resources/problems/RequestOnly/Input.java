@@ -11,7 +11,6 @@ class Input {
     record QuotaResponse(int timeoutMs) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0", latestVersionUnstable = true)
-    //                                                                             ^ [RequestOnly] `latestVersionUnstable` belongs to requests, and this is a message of type DATA. Remove it.
     record Quota(int id) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")

@@ -46,8 +46,11 @@ public @interface KafkaMessage {
     String[] listeners() default {};
 
     /**
-     * Whether brokers hide the highest version of this request unless they are told to offer unstable versions. A wire
-     * lock does not include that version until it is stable, so it may change until then.
+     * Marks the highest version as a draft, which is not added to the wire lock and may still change. The codec reads and
+     * writes it like any other version.
+     *
+     * <p>On a request, this also covers the response with the same API key, and brokers do not advertise the version
+     * unless unstable versions are enabled. On other message types it only affects the wire lock.
      */
     boolean latestVersionUnstable() default false;
 

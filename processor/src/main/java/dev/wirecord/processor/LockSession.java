@@ -5,10 +5,15 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.lock.WireLock;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.TypeElement;
@@ -44,8 +49,12 @@ final class LockSession {
         }
     }
 
-    /** Compares all messages found so far with the lock. */
-    void check(List<ListedMessage> messages, ClassOutput output, Diagnostics diagnostics) {
+    /**
+     * Compares all messages found so far with the lock.
+     *
+     * @param earlier the messages that earlier compilations left in the output directory
+     */
+    void check(List<ListedMessage> messages, List<ListedMessage> earlier, ClassOutput output, Diagnostics diagnostics) {
         if (file == null || messages.isEmpty()) {
             return;
         }
@@ -57,8 +66,43 @@ final class LockSession {
                     .filter(type -> compiled.has(type) || !output.has(type))
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
-            messages.forEach(message -> found.add(message.model(), message.declaration()));
+            addStableVersions(found, messages, earlier);
         }
+    }
+
+    /** Adds the messages. A response version is stable only once the request with its API key has it as stable. */
+    private static void addStableVersions(WireLock lock, List<ListedMessage> messages, List<ListedMessage> earlier) {
+        Map<Integer, ListedMessage> recompiled = requestsByKey(messages);
+        Map<Integer, ListedMessage> requests = requestsByKey(earlier);
+        requests.putAll(recompiled);
+        // Recompiling a request alone can make a version of its response stable.
+        Stream<ListedMessage> responses = earlier.stream()
+                .filter(message -> requestOf(message, recompiled).isPresent());
+        Stream.concat(messages.stream(), responses).forEach(message -> {
+            int own = lock.highestStable(message.model(), message.declaration());
+            int limit = requestOf(message, requests)
+                    .map(request -> lock.highestStable(request.model(), request.declaration()))
+                    .orElse(own);
+            lock.add(message.model(), message.declaration(), Math.min(own, limit));
+        });
+    }
+
+    private static Map<Integer, ListedMessage> requestsByKey(List<ListedMessage> messages) {
+        Map<Integer, ListedMessage> requests = new HashMap<>();
+        for (ListedMessage message : messages) {
+            MessageSchema schema = message.model().schema();
+            if (schema.type() == MessageType.REQUEST && !message.model().isRetired()) {
+                requests.put(schema.apiKey(), message);
+            }
+        }
+        return requests;
+    }
+
+    private static Optional<ListedMessage> requestOf(ListedMessage message, Map<Integer, ListedMessage> requests) {
+        MessageSchema schema = message.model().schema();
+        return schema.type() == MessageType.RESPONSE
+                ? Optional.ofNullable(requests.get(schema.apiKey()))
+                : Optional.empty();
     }
 
     /** Reports locked messages that no longer exist, and schedules the update of the file. */

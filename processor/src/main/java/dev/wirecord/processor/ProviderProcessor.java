@@ -122,7 +122,8 @@ public final class ProviderProcessor extends AbstractProcessor {
         DistinctKeys.check(complete, diagnostics);
         ResponseVersionsCheck.check(
                 complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
-        lock.check(complete, output, diagnostics);
+        List<ListedMessage> earlier = earlier(complete);
+        lock.check(complete, earlier, output, diagnostics);
         print(diagnostics);
         List<ListedMessage> added = complete.stream()
                 .filter(message -> !listed.contains(message.type().toString()))
@@ -130,7 +131,7 @@ public final class ProviderProcessor extends AbstractProcessor {
         if (added.isEmpty() || !isClean) {
             return;
         }
-        List<ListedMessage> all = providers.isEmpty() ? withOthers(added) : added;
+        List<ListedMessage> all = providers.isEmpty() ? sorted(added, earlier) : added;
         List<MessageModel> models = all.stream().map(ListedMessage::model).toList();
         Element[] origins = all.stream().map(ListedMessage::type).toArray(Element[]::new);
         providerName(all.get(0), added.get(0)).ifPresent(provider -> {
@@ -141,12 +142,16 @@ public final class ProviderProcessor extends AbstractProcessor {
         });
     }
 
-    /** Adds the messages that are in the folder and not in this compilation, unless one of this has taken their API. */
-    private List<ListedMessage> withOthers(List<ListedMessage> added) {
-        Stream<ListedMessage> others = index.others(compiled).stream()
+    /** Returns the messages that are in the folder and not in this compilation, unless their API key has moved. */
+    private List<ListedMessage> earlier(List<ListedMessage> current) {
+        return index.others(compiled).stream()
                 .map(type -> ListedMessage.read(elements(), type))
-                .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, added));
-        return Stream.concat(added.stream(), others)
+                .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, current))
+                .toList();
+    }
+
+    private static List<ListedMessage> sorted(List<ListedMessage> added, List<ListedMessage> earlier) {
+        return Stream.concat(added.stream(), earlier.stream())
                 .sorted(Comparator.comparing(message -> message.type().toString()))
                 .toList();
     }

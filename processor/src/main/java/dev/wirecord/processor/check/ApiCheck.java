@@ -30,7 +30,10 @@ final class ApiCheck implements MessageCheck {
         if (!message.listeners().value().isEmpty()) {
             diagnostics.report(message.listeners().anchor(), Problem.REQUEST_ONLY, "listeners", type);
         }
-        if (message.latestVersionUnstable().value()) {
+        // On a record the flag marks a draft for the wire lock. Schema files follow Kafka's generator, which rejects
+        // it.
+        boolean isSchemaFile = !message.latestVersionUnstable().anchor().place().isEmpty();
+        if (isSchemaFile && message.latestVersionUnstable().value()) {
             diagnostics.report(
                     message.latestVersionUnstable().anchor(), Problem.REQUEST_ONLY, "latestVersionUnstable", type);
         }

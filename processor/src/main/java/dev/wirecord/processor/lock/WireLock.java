@@ -5,7 +5,6 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
-import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,29 +61,33 @@ public final class WireLock {
         }
     }
 
-    /** Compares a message with the lock, and puts what it adds into it. */
-    public void add(MessageModel message, MessageDeclaration declaration) {
+    /**
+     * Compares a message with the lock, and adds its new stable versions.
+     *
+     * @param highestStable the last version to add; higher versions that are already locked stay locked
+     */
+    public void add(MessageModel message, MessageDeclaration declaration, int highestStable) {
         LockedMessage now = LockedLayouts.of(message);
         LockedMessage before = updated.get(now.record());
         if (before != null) {
             LockCheck.check(before, now, declaration, diagnostics);
         }
-        Versions versions = versionsToLock(message.schema(), before);
+        int highest = Math.max(highestStable, highestLocked(message));
+        Versions versions = highest < 0 ? Versions.NONE : now.versions().intersect(Versions.range(0, highest));
         if (before != null || !versions.isNone()) {
             updated.put(now.record(), LockedLayouts.clipped(now, versions));
         }
     }
 
-    /** All but an unstable version, which may change until it is stable, unless it was locked before it was unstable. */
-    private static Versions versionsToLock(MessageSchema schema, LockedMessage before) {
-        Versions versions = schema.versions();
-        boolean isLocked = before != null && before.versions().contains(versions.highest());
-        if (!schema.latestVersionUnstable() || isLocked) {
-            return versions;
-        }
-        return versions.lowest() == versions.highest()
-                ? Versions.NONE
-                : Versions.range(versions.lowest(), versions.highest() - 1);
+    /** Returns the highest version that is stable or already locked, or -1 if there is none. */
+    public int highestStable(MessageModel message, MessageDeclaration declaration) {
+        int drafts = declaration.latestVersionUnstable().value() ? 1 : 0;
+        return Math.max(message.schema().versions().highest() - drafts, highestLocked(message));
+    }
+
+    private int highestLocked(MessageModel message) {
+        LockedMessage block = updated.get(message.body().className().canonicalName());
+        return block == null ? -1 : block.versions().highest();
     }
 
     /**

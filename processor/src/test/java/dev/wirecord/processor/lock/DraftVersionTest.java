@@ -1,0 +1,79 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Draft versions stay out of the lock until they are stable. */
+class DraftVersionTest extends LockFixture {
+
+    private static final String STABLE = ", versions = \"0-1\"";
+    private static final String DRAFT = STABLE + ", latestVersionUnstable = true";
+
+    private static String fields(String feeType) {
+        return "int id, @KafkaField(versions = \"1+\") " + feeType + " fee";
+    }
+
+    private static JavaFileObject request(String attributes) {
+        return declare("shop.PayRequest", "REQUEST, apiKey = 7" + attributes, "int id");
+    }
+
+    private static JavaFileObject response(String feeType) {
+        return declare("shop.PayResponse", "RESPONSE, apiKey = 7" + STABLE, fields(feeType));
+    }
+
+    @Test
+    void responseFollowsItsRequestWhicheverIsRecompiled() throws IOException {
+        Workspace workspace = clean();
+        assertCompiles(workspace, request(DRAFT), response("byte"));
+        assertCompiles(workspace, response("short"));
+        assertCompiles(workspace, request(DRAFT));
+        assertCompiles(workspace, response("int"));
+        assertCompiles(workspace, request(STABLE));
+        assertRejected("[LockFieldChanged]", clean(), request(STABLE), response("long"));
+        String incremental = Files.readString(lock());
+        Files.delete(lock());
+        assertCompiles(clean(), request(STABLE), response("int"));
+        assertEquals(Files.readString(lock()), incremental);
+    }
+
+    @Test
+    void responseMayGetTheDraftVersionFirst() throws IOException {
+        Workspace workspace = clean();
+        assertCompiles(workspace, request(", versions = \"0\""));
+        assertCompiles(workspace, response("int"));
+        assertCompiles(workspace, request(DRAFT));
+        assertCompiles(workspace, response("long"));
+    }
+
+    @Test
+    void lockedResponseVersionStaysLocked() throws IOException {
+        assertCompiles(clean(), response("int"));
+        assertCompiles(clean(), request(DRAFT), response("int"));
+        assertRejected("[LockFieldChanged]", clean(), request(DRAFT), response("long"));
+        Files.writeString(lock(), Files.readString(lock()).replace("versions 0-1", "versions 0"));
+        assertCompiles(clean(), request(DRAFT), response("long"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DATA",
+                "HEADER",
+                "METADATA, apiKey = 7",
+                "COORDINATOR_KEY, apiKey = 7",
+                "COORDINATOR_VALUE, apiKey = 7",
+                "RESPONSE, apiKey = 7"
+            })
+    void everyMessageTypeCanHaveADraft(String type) throws IOException {
+        assertCompiles(clean(), declare("shop.Order", type + DRAFT, fields("int")));
+        assertCompiles(clean(), declare("shop.Order", type + STABLE, fields("long")));
+        assertRejected("[LockFieldChanged]", clean(), declare("shop.Order", type + DRAFT, fields("int")));
+    }
+}
