@@ -22,12 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** Connects the wire lock to one compilation: decides whether the lock applies, and when it is written. */
 final class LockSession {
 
-    static final String LOCK_OPTION = "wirecord.lock";
-
     private final ProcessingEnvironment environment;
     private final CompiledTypes compiled;
     private final Reporter reporter;
-    private final @Nullable String file;
+    private final LockOptions options;
     private @Nullable JavacOutcome outcome;
     private @Nullable WireLock lock;
 
@@ -35,8 +33,8 @@ final class LockSession {
         this.environment = environment;
         this.compiled = compiled;
         this.reporter = reporter;
-        this.file = environment.getOptions().get(LOCK_OPTION);
-        if (file != null) {
+        this.options = LockOptions.of(environment);
+        if (options.file() != null && !options.isCheckOnly()) {
             // A method reference would load javac's API under other compilers too.
             JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
         }
@@ -55,10 +53,16 @@ final class LockSession {
      * @param earlier the messages that earlier compilations left in the output directory
      */
     void check(List<ListedMessage> messages, List<ListedMessage> earlier, ClassOutput output, Diagnostics diagnostics) {
-        if (file == null || messages.isEmpty()) {
+        if (messages.isEmpty()) {
             return;
         }
-        WireLock found = new WireLock(file, SourceAnchor.at(messages.get(0).type()), diagnostics);
+        SourceAnchor anchor = SourceAnchor.at(messages.get(0).type());
+        options.validate(anchor, diagnostics);
+        String file = options.file();
+        if (file == null) {
+            return;
+        }
+        WireLock found = new WireLock(file, anchor, diagnostics);
         if (applies(found.records(), output)) {
             lock = found;
             // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
@@ -116,7 +120,9 @@ final class LockSession {
         if (errorRaised || !diagnostics.isClean() || checked.isUpToDate()) {
             return;
         }
-        if (outcome != null) {
+        if (options.isCheckOnly()) {
+            print(checked.reportOutOfDate());
+        } else if (outcome != null) {
             outcome.onSuccess(() -> print(checked.write()));
         } else {
             print(checked.write());

@@ -73,8 +73,7 @@ public final class OpeningProcessor extends AbstractProcessor {
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
         OPENED.add(environment.getElementUtils());
-        boolean usesLock =
-                environment.getOptions().keySet().stream().anyMatch(key -> key.startsWith(LockSession.LOCK_OPTION));
+        boolean usesLock = environment.getOptions().keySet().stream().anyMatch(key -> key.startsWith(LockOptions.FILE));
         if (usesLock && LIBRARIES.stream().noneMatch(Library::isMissing)) {
             lockCheck = new OrphanedLockCheck();
         }
@@ -87,7 +86,8 @@ public final class OpeningProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(ProviderProcessor.PROVIDER_OPTION, LockSession.LOCK_OPTION, SchemasProcessor.SCHEMAS_OPTION);
+        return Set.of(
+                ProviderProcessor.PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, SchemasProcessor.SCHEMAS_OPTION);
     }
 
     @Override

@@ -36,12 +36,14 @@ final class OrphanedLockCheck {
 
     private Diagnostics check(ProcessingEnvironment environment, SourceAnchor anchor) {
         Diagnostics diagnostics = new Diagnostics();
-        String file = environment.getOptions().get(LockSession.LOCK_OPTION);
+        LockOptions options = LockOptions.of(environment);
+        options.validate(anchor, diagnostics);
+        String file = options.file();
         if (file != null) {
             new WireLock(file, anchor, diagnostics).checkRemoved(record -> {
                 TypeElement type = environment.getElementUtils().getTypeElement(record);
-                // A module may inherit the option without seeing the locked records.
-                return type != null && compiled.has(type);
+                // A module may inherit the option without seeing the locked records, so only check mode is strict.
+                return type == null ? options.isCheckOnly() : compiled.has(type);
             });
         }
         return diagnostics;

@@ -35,7 +35,7 @@ import javax.lang.model.util.Elements;
  * module-info} that should not change. Messages that other processors write when it is there already get one of their
  * own, named after the first of them in any case.
  *
- * <p>{@value LockSession#LOCK_OPTION} names the wire lock. A refused edit is an error like any other, so that the codec written before
+ * <p>{@value LockOptions#FILE} names the wire lock. A refused edit is an error like any other, so that the codec written before
  * it never leaves the build.
  *
  * <p>Build tools hand both options to the compilation of tests, too. A provider or a lock that belongs to the main sources
@@ -68,7 +68,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(PROVIDER_OPTION, LockSession.LOCK_OPTION);
+        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE);
     }
 
     @Override

@@ -14,6 +14,11 @@ public enum LockProblem implements ProblemType {
     LOCK_UNREADABLE("Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file."),
     LOCK_TWICE("Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that was released."),
     LOCK_ENCODING("Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file."),
+    LOCK_MODE(
+            "wirecord.lock.mode must be \"update\" or \"check\", but was \"%s\". Pass `-Awirecord.lock.mode=check`, or remove the option."),
+    LOCK_OPTION_MISSING(
+            "wirecord.lock.mode is \"check\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
+    LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
     LOCK_FILE("The wire lock %s cannot be %s: %s. Name a file in `-Awirecord.lock=<file>`.");
 
     private final String template;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,6 +106,17 @@ public final class WireLock {
     /** Returns whether the file already has everything that was added. */
     public boolean isUpToDate() {
         return updated.equals(locked);
+    }
+
+    /** Reports that the file needs an update, and returns all diagnostics so far. */
+    public Diagnostics reportOutOfDate() {
+        List<String> changed = updated.keySet().stream()
+                .filter(record -> !updated.get(record).equals(locked.get(record)))
+                .toList();
+        String state =
+                Files.exists(Path.of(file)) ? "is out of date for " + String.join(", ", changed) : "does not exist";
+        diagnostics.report(anchor, LockProblem.LOCK_OUT_OF_DATE, file, state);
+        return diagnostics;
     }
 
     /** Replaces the file, and returns all diagnostics so far. */

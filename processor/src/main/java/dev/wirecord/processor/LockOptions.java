@@ -1,0 +1,40 @@
+package dev.wirecord.processor;
+
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.Map;
+import java.util.Objects;
+import javax.annotation.processing.ProcessingEnvironment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processor options of the wire lock.
+ *
+ * @param file the path of the lock, or null if there is none
+ * @param mode the mode as written, which may be invalid
+ */
+record LockOptions(@Nullable String file, String mode) {
+
+    static final String FILE = "wirecord.lock";
+    static final String MODE = "wirecord.lock.mode";
+
+    static LockOptions of(ProcessingEnvironment environment) {
+        Map<String, String> options = environment.getOptions();
+        // An option without a value maps to null.
+        return new LockOptions(options.get(FILE), Objects.toString(options.getOrDefault(MODE, "update"), ""));
+    }
+
+    boolean isCheckOnly() {
+        return mode.equals("check");
+    }
+
+    /** Reports options that would silently disable the check. */
+    void validate(SourceAnchor anchor, Diagnostics diagnostics) {
+        if (!isCheckOnly() && !mode.equals("update")) {
+            diagnostics.report(anchor, LockProblem.LOCK_MODE, mode);
+        } else if (isCheckOnly() && file == null) {
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package org.example;
+
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+
+class Input {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Quota(int size) {}
+ // ^ [LockMode] wirecord.lock.mode must be "update" or "check", but was "verify". Pass `-Awirecord.lock.mode=check`, or remove the option.
+}
