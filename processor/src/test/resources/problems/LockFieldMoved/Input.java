@@ -9,7 +9,7 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             int third,
-            //  ^ [LockFieldMoved] third has another position in versions 0-4, which are locked. Move it back; new fields can go anywhere.
+            //  ^ [LockFieldMoved] third has another position in versions 0-4, which are locked. Move it back; only tagged fields and fields of new versions can go anywhere.
             int first,
             @KafkaField(versions = "3+", tag = 1) int tagged2,
             int second,

@@ -10,9 +10,9 @@ class Input {
     record QuotaRequest(
             int size,
             int anywhere,
-            //  ^ [LockFieldNew] anywhere is new, and versions 0-4 are locked without it. Write `versions = "5+"`, and raise the message to "0-5".
+            //  ^ [LockFieldNew] anywhere is new, and versions 0-4 are locked without it. Write `versions = "5+"`.
             @KafkaField(versions = "4+") int tooEarly,
-            //                     ^ [LockFieldNew] tooEarly is new, and versions 0-4 are locked without it. Write `versions = "5+"`, and raise the message to "0-5".
+            //                     ^ [LockFieldNew] tooEarly is new, and versions 0-4 are locked without it. Write `versions = "5+"`.
             @KafkaField(versions = "5+") int inTime,
             @KafkaField(versions = "3+", tag = 0) int tagged) {}
 }

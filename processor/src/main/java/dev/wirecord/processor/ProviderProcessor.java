@@ -93,15 +93,13 @@ public final class ProviderProcessor extends AbstractProcessor {
         // written in the round after that is still compiled by javac, in the last it is not. A message that comes later
         // yet gets a provider beside the first.
         if (messages.size() == before && messages.size() > listed.size() && isClean && !round.processingOver()) {
-            List<ListedMessage> found = messages.stream()
-                    .map(name -> ListedMessage.read(elements(), elements().getTypeElement(name)))
-                    .toList();
+            List<ListedMessage> found = readMessages();
             if (found.stream().noneMatch(ListedMessage::isPending)) {
                 writeProvider(found.stream().filter(ListedMessage::isComplete).toList());
                 listed.addAll(messages);
             }
         }
-        if (round.processingOver() && !listed.isEmpty()) {
+        if (round.processingOver()) {
             finish(round.errorRaised());
         }
         return isClosing() && !OtherProcessors.exist();
@@ -112,12 +110,22 @@ public final class ProviderProcessor extends AbstractProcessor {
         return !OpeningProcessor.hasOpened(processingEnv);
     }
 
-    /** Lists those of the messages that no provider has. */
-    private void writeProvider(List<ListedMessage> complete) {
+    private List<ListedMessage> readMessages() {
+        return messages.stream()
+                .map(name -> ListedMessage.read(elements(), elements().getTypeElement(name)))
+                .toList();
+    }
+
+    private void openOutput() {
         if (output == null) {
             output = new ClassOutput(processingEnv, ProviderProcessor.class);
             index = new MessageIndex(processingEnv, output);
         }
+    }
+
+    /** Lists those of the messages that no provider has. */
+    private void writeProvider(List<ListedMessage> complete) {
+        openOutput();
         Diagnostics diagnostics = new Diagnostics();
         DistinctKeys.check(complete, diagnostics);
         ResponseVersionsCheck.check(
@@ -158,6 +166,16 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     /** Does what must wait for the last message. */
     private void finish(boolean isBroken) {
+        // Retired messages generate no code, so the last round may follow them directly.
+        if (!isBroken && messages.size() > listed.size()) {
+            List<ListedMessage> found = readMessages();
+            if (found.stream().allMatch(ListedMessage::isComplete)) {
+                openOutput();
+                Diagnostics diagnostics = new Diagnostics();
+                lock.check(found, earlier(found), output, diagnostics);
+                print(diagnostics);
+            }
+        }
         lock.finish(isBroken);
         if (!providers.isEmpty()) {
             List<TypeElement> types =

@@ -3,23 +3,28 @@ package dev.wirecord.processor.diagnostic;
 /** The errors of the wire lock. */
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
+    LOCK_VERSIONS_REMOVED(
+            "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
             "%s is locked, but no @KafkaMessage record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
     LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
-    LOCK_FIELD_NEW(
-            "%s is new, and versions %s are locked without it. Write `versions = \"%s\"`, and raise the message to \"%s\"."),
+    LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s."),
     LOCK_FIELD_MOVED(
-            "%s has another position in versions %s, which are locked. Move it back; new fields can go anywhere."),
+            "%s has another position in versions %s, which are locked. Move it back; only tagged fields and fields of new versions can go anywhere."),
     LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s."),
-    LOCK_UNREADABLE("Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file."),
-    LOCK_TWICE("Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that was released."),
-    LOCK_ENCODING("Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file."),
+    LOCK_UNREADABLE(
+            "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
+    LOCK_TWICE(
+            "Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that covers all released versions."),
+    LOCK_ENCODING(
+            "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
     LOCK_MODE(
             "wirecord.lock.mode must be \"update\" or \"check\", but was \"%s\". Pass `-Awirecord.lock.mode=check`, or remove the option."),
     LOCK_OPTION_MISSING(
             "wirecord.lock.mode is \"check\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
     LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
-    LOCK_FILE("The wire lock %s cannot be %s: %s. Name a file in `-Awirecord.lock=<file>`.");
+    LOCK_FILE(
+            "The wire lock %s cannot be %s: %s. Check that `-Awirecord.lock=<file>` names a file in an existing directory, and the permissions of both.");
 
     private final String template;
 

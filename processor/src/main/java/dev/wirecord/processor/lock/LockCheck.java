@@ -19,24 +19,46 @@ final class LockCheck {
             SourceAnchor anchor = declaration.apiKey().written()
                     ? declaration.apiKey().anchor()
                     : declaration.type().anchor();
-            changed("API", locked.api(), now.api(), "a new API has a record of its own", anchor, diagnostics);
+            changed(
+                    "API",
+                    locked.api(),
+                    now.api(),
+                    "declare another record for the new type or API key",
+                    anchor,
+                    diagnostics);
         }
         if (!now.versions().contains(versions)) {
-            String remedy = "new versions come after those";
-            SourceAnchor anchor = declaration.versions().anchor();
-            changed("range of versions", versions, now.versions(), remedy, anchor, diagnostics);
+            reportRemovedVersions(locked, now.versions(), declaration.versions().anchor(), diagnostics);
             return;
         }
+        LockAdvice advice = new LockAdvice(versions, now.versions());
         Versions before = locked.flexible().intersect(versions);
         Versions after = now.flexible().intersect(versions);
         if (!before.equals(after)) {
-            String remedy =
-                    before.isNone() ? "a start at " + (versions.highest() + 1) + " is free" : "it stays for good";
+            String remedy = before.isNone() ? advice.becomeFlexible() : "the first flexible version cannot change";
             SourceAnchor anchor = declaration.flexible().anchor();
             changed("flexible range", locked.flexible(), now.flexible(), remedy, anchor, diagnostics);
         }
-        new StructLockCheck(versions, before, diagnostics)
+        new StructLockCheck(versions, before, advice, diagnostics)
                 .check(locked.fields(), now.fields(), declaration.body(), versions);
+    }
+
+    private static void reportRemovedVersions(
+            LockedMessage locked, Versions declared, SourceAnchor anchor, Diagnostics diagnostics) {
+        // A version number that is unlocked at the top would later be reused with another layout.
+        String condition = declared.isNone()
+                ? "to retire the message"
+                : declared.highest() < locked.versions().highest()
+                        ? "only if the removed versions were never released"
+                        : "to drop versions that no peer or stored data uses";
+        diagnostics.report(
+                anchor,
+                LockProblem.LOCK_VERSIONS_REMOVED,
+                locked.versions(),
+                declared,
+                condition,
+                locked.versions().intersect(declared),
+                locked.record());
     }
 
     private static void changed(

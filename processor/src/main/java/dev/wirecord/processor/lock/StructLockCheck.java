@@ -15,12 +15,14 @@ import java.util.Optional;
 final class StructLockCheck {
 
     private final Versions message;
+    private final LockAdvice advice;
     private final Versions flexible;
     private final Diagnostics diagnostics;
 
     /** A check for the fields of a message that is locked in these versions, and is flexible in some of them. */
-    StructLockCheck(Versions message, Versions flexible, Diagnostics diagnostics) {
+    StructLockCheck(Versions message, Versions flexible, LockAdvice advice, Diagnostics diagnostics) {
         this.message = message;
+        this.advice = advice;
         this.flexible = flexible;
         this.diagnostics = diagnostics;
     }
@@ -40,12 +42,15 @@ final class StructLockCheck {
         }
         List<LockedField> gone = new ArrayList<>(before);
         List<FieldPair> pairs = FieldPair.match(unpaired, gone);
-        gone.forEach(field -> reportGone(field, struct));
+        gone.forEach(field -> reportGone(field, struct, around));
         for (FieldPair pair : pairs) {
             if (pair.locked() == null) {
-                reportNew(pair);
+                reportNew(pair, around);
             } else {
-                compare(pair, around);
+                compare(
+                        pair,
+                        now.get(struct.fields().indexOf(pair.declaration())).fields(),
+                        around);
             }
         }
         for (FieldPair pair : FieldOrder.moved(pairs, before)) {
@@ -54,16 +59,13 @@ final class StructLockCheck {
         }
     }
 
-    private void reportGone(LockedField field, StructDeclaration struct) {
-        String remedy = field.hasTag()
-                ? "a tagged field stays for good"
-                : "to retire it, write `versions = \"" + closed(field.versions()) + "\"`, and raise the message to \""
-                        + raised() + "\"";
+    private void reportGone(LockedField field, StructDeclaration struct, Versions around) {
+        String remedy = advice.remove(field, around);
         diagnostics.report(struct.anchor(), LockProblem.LOCK_FIELD_GONE, LockText.line(field), message, remedy);
     }
 
     /** A tagged field may come at any time: readers that do not know its tag skip it (KIP-482). */
-    private void reportNew(FieldPair pair) {
+    private void reportNew(FieldPair pair, Versions around) {
         LockedField field = pair.now();
         if (!field.positional().isNone()) {
             diagnostics.report(
@@ -71,17 +73,17 @@ final class StructLockCheck {
                     LockProblem.LOCK_FIELD_NEW,
                     pair.declaration().component(),
                     message,
-                    next(),
-                    raised());
+                    advice.add(field, around));
         }
     }
 
-    private void compare(FieldPair pair, Versions around) {
+    /** Compares one field; {@code members} has one entry per component of its struct, locked or not. */
+    private void compare(FieldPair pair, List<LockedField> members, Versions around) {
         FieldDeclaration field = pair.declaration();
         LockedField locked = pair.locked();
         LockedField now = pair.now();
         if (!now.type().equals(locked.type())) {
-            report(field, "type", locked.type(), now.type(), field.anchor(), another(locked));
+            report(field, "type", locked.type(), now.type(), field.anchor(), advice.replace(locked, around));
             return;
         }
         report(
@@ -90,12 +92,12 @@ final class StructLockCheck {
                 locked.versions(),
                 now.versions(),
                 field.versions().anchor(),
-                later());
+                advice.remove(locked, around));
         if (locked.tag() != now.tag() || !locked.tagged().equals(now.tagged())) {
             SourceAnchor anchor = locked.tag() != now.tag()
                     ? field.tag().anchor()
                     : field.tagged().anchor();
-            report(field, "tag", tag(locked), tag(now), anchor, "a new field has a tag of its own");
+            report(field, "tag", tag(locked), tag(now), anchor, "a new tagged field takes the next unused tag");
         }
         report(
                 field,
@@ -103,7 +105,7 @@ final class StructLockCheck {
                 locked.nullable(),
                 now.nullable(),
                 field.nullable().anchor(),
-                later());
+                advice.changeNullable(locked, around));
         // An override says nothing until the message is flexible.
         if (flexible.intersects(around)) {
             String inherited = "the range of the message";
@@ -113,12 +115,12 @@ final class StructLockCheck {
                     Objects.requireNonNullElse(locked.flexible(), inherited),
                     Objects.requireNonNullElse(now.flexible(), inherited),
                     field.flexible().anchor(),
-                    "it stays for good");
+                    advice.replace(locked, around));
         }
         SourceAnchor defaultAnchor = field.defaultValue().anchor();
-        report(field, "default", standard(locked), standard(now), defaultAnchor, another(locked));
+        report(field, "default", standard(locked), standard(now), defaultAnchor, advice.replace(locked, around));
         if (field.struct() != null) {
-            check(locked.fields(), now.fields(), field.struct(), around.intersect(locked.versions()));
+            check(locked.fields(), members, field.struct(), around.intersect(locked.versions()));
         }
     }
 
@@ -136,28 +138,5 @@ final class StructLockCheck {
 
     private static String standard(LockedField field) {
         return Optional.of(field.defaultText()).filter(text -> !text.isEmpty()).orElse("that of its type");
-    }
-
-    private String another(LockedField field) {
-        return field.hasTag()
-                ? "to change it, add another with a tag of its own"
-                : "to change it, end it with `versions = \"" + closed(field.versions())
-                        + "\"` and add another with `versions = \"" + next() + "\"`";
-    }
-
-    private String later() {
-        return "a change may begin with version " + (message.highest() + 1);
-    }
-
-    private Versions closed(Versions versions) {
-        return versions.intersect(message);
-    }
-
-    private Versions next() {
-        return Versions.from(message.highest() + 1);
-    }
-
-    private Versions raised() {
-        return Versions.range(message.lowest(), message.highest() + 1);
     }
 }

@@ -1,0 +1,100 @@
+package dev.wirecord.processor.lock;
+
+import static dev.wirecord.processor.fixture.Sources.message;
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Following the advice of a lock error compiles without further diagnostics. */
+class LockAdviceTest extends LockFixture {
+
+    /** Declares an order; {@code @(} abbreviates {@code @KafkaField(}. */
+    private static JavaFileObject order(String versions, String components) {
+        return declare(
+                "shop.Order",
+                "DATA, flexible = \"0+\", versions = \"" + versions + "\"",
+                components.replace("@(", "@KafkaField("));
+    }
+
+    private void editLock(String from, String to) throws IOException {
+        Files.writeString(lock(), Files.readString(lock()).replace(from, to));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "int a | long a | `versions = \"2+\"`, and raise the message to \"0-2\"."
+                        + "| 0-2 | @(versions = \"0-1\") int a, @(versions = \"2+\") long b",
+                "int a | '' | `versions = \"0-1\"`, and raise the message to \"0-2\". | 0-2 | @(versions = \"0-1\") int a",
+                "'' | int a | `versions = \"2+\"`, and raise the message to \"0-2\". | 0-2 | @(versions = \"2+\") int a",
+                "String a | @(nullable = \"0+\") String a | `nullable = \"2+\"`, and raise the message to \"0-2\"."
+                        + "| 0-2 | @(nullable = \"2+\") String a",
+                "@(tag = 0) String a | @(tag = 0, nullable = \"0+\") String a | next unused tag"
+                        + "| 0-1 | @(tag = 0) String a, @(tag = 1, nullable = \"0+\") String b",
+                "'' | @(tag = 0, tagged = \"1+\", versions = \"0+\") int a | `versions = \"1+\"`, so that"
+                        + "| 0-1 | @(tag = 0, tagged = \"1+\", versions = \"1+\") int a",
+                "@(versions = \"0\") int a | '' | locked versions still need it | 0-1 | @(versions = \"0\") int a",
+                "@(tag = 0, tagged = \"1+\", versions = \"0+\") int a | '' | not tagged still need it | 0-1 | @(tag = 0, tagged = \"1+\", versions = \"0+\") int a",
+            })
+    void fieldAdviceCompiles(String released, String edited, String advice, String versions, String fixed)
+            throws IOException {
+        assertCompiles(clean(), order("0-1", released));
+        assertRejected(advice, clean(), order("0-1", edited));
+        assertCompiles(clean(), order(versions, fixed));
+    }
+
+    @Test
+    void adviceNeverLowersTheVersionsOfTheMessage() throws IOException {
+        assertCompiles(clean(), order("0", ""));
+        assertRejected("Write `versions = \"1+\"`.", clean(), order("0-3", "int id"));
+    }
+
+    @Test
+    void structThatHasEndedTakesNoNewField() throws IOException {
+        JavaFileObject order = order("0-1", "@(versions = \"0\") Line line");
+        assertCompiles(clean(), order, source("shop.Line", "public record Line(int id) {}"));
+        assertRejected(
+                "not used after version 0",
+                clean(),
+                order,
+                source("shop.Line", "public record Line(int id, int count) {}"));
+    }
+
+    @Test
+    void fieldOfANewVersionDoesNotHideChangesInTheStructAfterIt() throws IOException {
+        String line = "public record Line(%s Price price) { public record Price(%s cents) {} }";
+        assertCompiles(clean(), order("0", "Line line"), source("shop.Line", line.formatted("", "int")));
+        JavaFileObject changed =
+                source("shop.Line", line.formatted("@KafkaField(versions = \"1+\") int count,", "long"));
+        assertRejected("The type of cents is locked as int32", clean(), order("0-1", "Line line"), changed);
+    }
+
+    @Test
+    void dropsTheOldestVersionAndKeepsTheRestLocked() throws IOException {
+        assertCompiles(clean(), order("0-2", "@(versions = \"0\") int legacy, int id"));
+        assertRejected("write `versions 1-2` after shop.Order", clean(), order("1-2", "int id"));
+        editLock("versions 0-2", "versions 1-2");
+        assertRejected("[LockFieldChanged]", clean(), order("1-2", "long id"));
+        assertCompiles(clean(), order("1-2", "int id"));
+        assertTrue(Files.readString(lock()).endsWith("shop.Order: data, versions 1-2, flexible 0+\n  Id int32 1+\n"));
+        assertCompiles(clean("-Awirecord.lock.mode=check"), order("1-2", "int id"));
+    }
+
+    @Test
+    void retiresAndThenDeletesAMessage() throws IOException {
+        assertCompiles(clean(), order("0-2", "int id"));
+        assertRejected("write `versions none` after shop.Order", clean(), order("none", ""));
+        editLock("versions 0-2", "versions none");
+        assertCompiles(clean(), order("none", ""));
+        assertRejected("delete it to retire the message", clean(), message("shop.Other", "int id"));
+        editLock("shop.Order: data, versions none, flexible none\n", "");
+        assertCompiles(clean(), message("shop.Other", "int id"));
+    }
+}
