@@ -3,6 +3,8 @@ package dev.wirecord.explain;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
  *   <li>{@code deprecatedVersions} are lost, and comments other than those that tell of the message's versions;
  *   <li>in {@code about}, spaces in a row are one and those at the end none, and a field of which the file said nothing is "the field" and its name.
  * </ul>
+ *
+ * <p>{@code latestVersionUnstable} is printed only for requests, because Kafka's generator rejects it elsewhere.
  */
 public final class SchemaPrinter {
 
@@ -78,7 +82,8 @@ public final class SchemaPrinter {
         }
         attributes.add(text("name", message.name()));
         attributes.add(comments(message.about()) + text("validVersions", message.versions()));
-        if (message.latestVersionUnstable()) {
+        // Kafka's generator rejects the attribute on other message types.
+        if (message.latestVersionUnstable() && message.type() == MessageType.REQUEST) {
             attributes.add("\"latestVersionUnstable\": true");
         }
         attributes.add(text("flexibleVersions", message.flexible()));
@@ -93,8 +98,17 @@ public final class SchemaPrinter {
             return "";
         }
         return about.lines()
-                .map(line -> ("// " + line).stripTrailing() + "\n  ")
+                .map(line -> ("// " + commentText(line)).stripTrailing() + "\n  ")
                 .collect(Collectors.joining());
+    }
+
+    /** Replaces what a JSON comment cannot contain with spaces; comments have no escapes. */
+    private static String commentText(String line) {
+        StringBuilder text = new StringBuilder();
+        line.codePoints()
+                .forEach(c -> text.appendCodePoint(
+                        Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? ' ' : c));
+        return text.toString();
     }
 
     private void commonStructs() {
@@ -132,7 +146,7 @@ public final class SchemaPrinter {
     private void field(FieldSchema field, String indent) {
         out.append(String.join(", ", attributes(field)));
         if (!field.about().isEmpty()) {
-            out.append(",\n").append(indent).append("  ").append(text("about", field.about()));
+            out.append(",\n").append(indent).append("  ").append(text("about", escaped(field.about())));
         }
         StructSchema struct = field.struct();
         if (struct != null && !common.contains(struct)) {
@@ -165,7 +179,10 @@ public final class SchemaPrinter {
 
     private static void addValueAttributes(FieldSchema field, List<String> attributes) {
         if (field.defaultText() != null) {
-            attributes.add(text("default", escaped(field.defaultText())));
+            // Double.parseDouble ignores line breaks around a number, but not their escapes.
+            String value =
+                    field.type() == ScalarType.FLOAT64 ? field.defaultText().trim() : field.defaultText();
+            attributes.add(text("default", escaped(value)));
         }
         if (field.ignorable()) {
             attributes.add("\"ignorable\": true");
@@ -178,7 +195,7 @@ public final class SchemaPrinter {
         }
     }
 
-    /** Kafka's generator puts a default between quotes in Java as it is. No other than that of a string has such signs. */
+    /** Escapes a default or an {@code about} text, which Kafka's generator pastes into a Java string literal. */
     private static String escaped(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\"", "\\\"")

@@ -65,7 +65,7 @@ class SchemaTextTest {
                   "fields": [
                     { "name": "Group", "type": "string", "versions": "0+", "nullableVersions": "1+", \
                 "flexibleVersions": "none", "ignorable": true, "entityType": "groupId",
-                      "about": "Says \\"who\\".\\\\" },
+                      "about": "Says \\\\\\"who\\\\\\".\\\\\\\\" },
                     { "name": "Stops", "type": "[]Stop", "versions": "0+", "fields": [
                       { "name": "Name", "type": "string", "versions": "0+", "mapKey": true }
                     ] },

@@ -11,6 +11,15 @@ final class ParamDocs {
     private static final Pattern MARKUP = Pattern.compile("</?[a-zA-Z][^>]*>");
     private static final Pattern LINK = Pattern.compile("(?s)\\s*\\S+?(?:\\([^)]*\\))?\\s+(\\S.*)");
 
+    /** Control characters and unpaired surrogates, which the comments of an exported schema cannot contain. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n]]");
+
+    /** The longest string constant that javac accepts, in our codecs and in the classes of Kafka's generator. */
+    private static final int MAX_CONSTANT_BYTES = 65_534;
+
+    /** At up to three bytes per char, this leaves room for a list of enum codes. */
+    private static final int TRUNCATED_LENGTH = 16_000;
+
     private final String description;
     private final Map<String, String> params;
 
@@ -21,15 +30,17 @@ final class ParamDocs {
 
     /** Reads a comment as {@code Elements.getDocComment} gives it; null means that there is none. */
     static ParamDocs parse(String comment) {
-        String rest = comment == null ? "" : comment;
+        String rest = comment == null
+                ? ""
+                : UNPRINTABLE.matcher(comment.replaceAll("\\R", "\n")).replaceAll(" ");
         int tag = nextTag(rest, 0);
-        String description = lines(rest.substring(0, tag));
+        String description = truncate(lines(rest.substring(0, tag)));
         Map<String, String> params = new LinkedHashMap<>();
         while (tag < rest.length()) {
             int next = nextTag(rest, tag + 1);
             String[] words = rest.substring(tag, next).split("\\s+", 3);
             if (words.length == 3 && words[0].equals("@param")) {
-                params.put(words[1], line(words[2]));
+                params.put(words[1], truncate(line(words[2])));
             }
             tag = next;
         }
@@ -53,6 +64,14 @@ final class ParamDocs {
             }
         }
         return text.length();
+    }
+
+    private static String truncate(String text) {
+        if (text.chars().map(c -> c < 0x80 ? 1 : c < 0x800 ? 2 : 3).sum() <= MAX_CONSTANT_BYTES) {
+            return text;
+        }
+        int end = TRUNCATED_LENGTH - (Character.isLowSurrogate(text.charAt(TRUNCATED_LENGTH)) ? 1 : 0);
+        return text.substring(0, end) + "...";
     }
 
     private static String line(String javadoc) {

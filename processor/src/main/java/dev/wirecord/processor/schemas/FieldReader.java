@@ -72,7 +72,11 @@ final class FieldReader {
                 field.flag("mapKey"),
                 new Located<>(JavaTypes.wireType(scalar), type.anchor(), true),
                 entityType(field),
-                field.text("about", "").value());
+                about(field));
+    }
+
+    private static String about(SchemaObject field) {
+        return JavaEscapes.read(field.text("about", "").value());
     }
 
     /** The component of a struct for the fields that it does not know. */

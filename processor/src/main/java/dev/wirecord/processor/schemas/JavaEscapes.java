@@ -4,7 +4,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Java's escapes in the defaults of strings: Kafka's generator puts them into its source as they are, between quotes. */
+/** Java's escapes in string defaults and {@code about} texts: Kafka's generator puts them into its source as they are, between quotes. */
 final class JavaEscapes {
 
     /** Two backslashes, which begin no other escape, or a letter by its number. */
