@@ -11,6 +11,7 @@ import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +22,9 @@ import java.util.Map;
  * The smallest message in which every field can be seen: numbers are zero, strings and byte arrays empty, every array has
  * one element, structs that may be null are there, a field of records has one batch without records, and tagged fields are
  * left out. It is made from the schema alone.
+ *
+ * <p>An enum without code 0 has its default or else its lowest code, and a sealed interface has case 0. A schema does not
+ * describe the checks in constructors and adapters, so a codec may still reject a zero or an empty string.
  */
 public final class SmallestMessage {
 
@@ -60,23 +64,23 @@ public final class SmallestMessage {
     private static FieldValues struct(StructSchema struct, int version) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version)) {
-                fields.put(field.name(), value(field.type(), version));
+            if (field.isPositional(version) || FieldHints.needsValue(field, version)) {
+                fields.put(field.name(), value(field, field.type(), version));
             }
         }
         return new FieldValues(fields, Collections.emptySortedMap());
     }
 
-    private static Object value(FieldType type, int version) {
+    private static Object value(FieldSchema field, FieldType type, int version) {
         if (type instanceof StructSchema struct) {
             return struct(struct, version);
         }
         if (type instanceof ArrayType array) {
-            return List.of(value(array.element(), version));
+            return List.of(value(field, array.element(), version));
         }
         if (type == ScalarType.BYTES || type == ScalarType.RECORDS) {
             return ByteBuffer.wrap(type == ScalarType.BYTES ? new byte[0] : EmptyBatch.bytes());
         }
-        return DefaultValues.parse((ScalarType) type, null);
+        return FieldHints.isEnum(field) ? FieldHints.enumCode(field, 0) : DefaultValues.parse((ScalarType) type, null);
     }
 }

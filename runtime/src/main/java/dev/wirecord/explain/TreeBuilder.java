@@ -78,7 +78,8 @@ final class TreeBuilder implements WalkVisitor {
         current.setValue(value);
         NodeKind kind = current.kind;
         String text = ValueText.of(value, kind, prefix, raw);
-        String meaning = kind == NodeKind.FIELD ? words.meaning(current.schema, value) : "";
+        boolean isFieldValue = current.schema != null && (kind == NodeKind.FIELD || kind == NodeKind.ELEMENT);
+        String meaning = isFieldValue ? words.meaning(current.schema, value) : "";
         current.text = meaning.isEmpty() ? text : text + " (" + meaning + ")";
     }
 

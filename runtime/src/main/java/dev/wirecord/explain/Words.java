@@ -1,6 +1,7 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.walk.FieldHints;
 
 /** How a part of a frame speaks of its fields. */
 interface Words {
@@ -19,7 +20,7 @@ interface Words {
 
         @Override
         public String meaning(FieldSchema field, Object value) {
-            return "";
+            return value instanceof Number code ? FieldHints.enumNames(field).getOrDefault(code.intValue(), "") : "";
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
@@ -49,7 +50,7 @@ final class FieldNotes {
     /** What the schema says, and the names that may stand for a number; those of all errors would be too many. */
     private String note(FieldSchema field) {
         String names = Enumerations.of(message.name(), field)
-                .filter(numbers -> !numbers.fields().isEmpty())
+                .filter(numbers -> !numbers.fields().isEmpty() && !FieldHints.isEnum(field))
                 .map(numbers -> numbers.names().values().stream().collect(Collectors.joining(", ", " By name: ", ".")))
                 .orElse("");
         return (field.about() + names).strip();

@@ -55,8 +55,12 @@ public record Enumeration(String name, boolean isBits, SortedMap<Integer, String
         }
         int value = 0;
         for (String each : called) {
+            // The constants of a Java enum may differ only in case.
+            boolean isExact = names.containsValue(each);
             Optional<Integer> number = names.entrySet().stream()
-                    .filter(entry -> entry.getValue().equalsIgnoreCase(each))
+                    .filter(entry -> isExact
+                            ? entry.getValue().equals(each)
+                            : entry.getValue().equalsIgnoreCase(each))
                     .map(Map.Entry::getKey)
                     .findFirst();
             if (number.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
+import dev.wirecord.walk.FieldHints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -53,7 +54,12 @@ public final class Enumerations {
      */
     public static Optional<Enumeration> of(String message, FieldSchema field) {
         FieldType type = field.type() instanceof ArrayType array ? array.element() : field.type();
-        if (type == ScalarType.INT16 && field.name().endsWith(ERRORS.name())) {
+        if (FieldHints.isEnum(field)) {
+            return Optional.of(new Enumeration(
+                    field.name(), false, FieldHints.enumNames(field), List.of(message + "." + field.name())));
+        }
+        if (FieldHints.isKafkaError(field)
+                || (type == ScalarType.INT16 && field.name().endsWith(ERRORS.name()))) {
             return Optional.of(ERRORS);
         }
         return type == ScalarType.INT8 || type == ScalarType.INT16 || type == ScalarType.INT32

@@ -7,6 +7,7 @@ import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.walk.FieldHints;
 import java.util.Optional;
 
 /** Puts the names of numbers into explanations. */
@@ -31,7 +32,11 @@ public final class NamedNumbers {
     private MessageNode named(MessageNode node, String around) {
         boolean isMessage = node.kind() == NodeKind.BODY || node.kind() == NodeKind.NESTED_MESSAGE;
         String message = isMessage ? node.name() : around;
-        String name = nameOf(message, node).map(known -> " (" + known + ")").orElse("");
+        // The explainer has already named enum constants.
+        boolean isEnum = node.schema() != null && FieldHints.isEnum(node.schema());
+        String name = isEnum
+                ? ""
+                : nameOf(message, node).map(known -> " (" + known + ")").orElse("");
         MessageTree decompressed = node.decompressed();
         if (node.children().isEmpty() && decompressed == null && name.isEmpty()) {
             return node;
@@ -63,7 +68,7 @@ public final class NamedNumbers {
         if (field == null || !isValue || !(node.value() instanceof Number number)) {
             return Optional.empty();
         }
-        if (number instanceof Short key && field.name().equals(API_KEY)) {
+        if (number instanceof Short key && field.name().equals(API_KEY) && !FieldHints.isEnum(field)) {
             return registry.api(key).map(Api::name);
         }
         return Enumerations.of(message, field)

@@ -6,6 +6,7 @@ import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +15,6 @@ import java.util.stream.Stream;
 
 /** Takes from an explained message what it says, and leaves out how it says it. */
 final class AnswerParts {
-
-    /** How the names of fields end that hold the number of an error. */
-    private static final String ERROR_CODE = "ErrorCode";
 
     private final NamedNumbers numbers;
     private final String message;
@@ -73,7 +71,7 @@ final class AnswerParts {
     }
 
     private Part scalar(String name, MessageNode node) {
-        if (node.kind() == NodeKind.FIELD && node.name().endsWith(ERROR_CODE) && node.value() instanceof Short number) {
+        if (node.schema() != null && FieldHints.isErrorCode(node.schema()) && node.value() instanceof Short number) {
             return KafkaError.of(number)
                     .filter(known -> known != KafkaError.NONE)
                     .map(error -> Part.error(name, number + " " + error))

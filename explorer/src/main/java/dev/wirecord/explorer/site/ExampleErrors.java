@@ -6,6 +6,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -87,7 +88,7 @@ final class ExampleErrors {
     }
 
     static boolean isCode(FieldSchema field) {
-        return field.type() == ScalarType.INT16 && field.name().endsWith("ErrorCode");
+        return field.type() == ScalarType.INT16 && FieldHints.isErrorCode(field);
     }
 
     static boolean isMessage(FieldSchema field) {

@@ -19,6 +19,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class ExampleMessage {
         KafkaError error = errors == null ? KafkaError.NONE : errors.of(struct, element);
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version) || isTagSent(struct, field)) {
+            if (field.isPositional(version) || isTagSent(struct, field) || FieldHints.needsValue(field, version)) {
                 Object value = value(struct, field, element, error);
                 if (value != null || field.isNullable(version)) {
                     fields.put(field.name(), value);
@@ -93,6 +94,7 @@ final class ExampleMessage {
     /** Requests of clients have no tagged fields as a rule, and in responses they are at the top. */
     private boolean isTagSent(StructSchema struct, FieldSchema field) {
         return field.isTagged(version)
+                && !FieldHints.isCase(field)
                 && message.type() != MessageType.REQUEST
                 && (message.type() != MessageType.RESPONSE || struct.equals(message.body()));
     }
@@ -105,7 +107,13 @@ final class ExampleMessage {
         if (errors != null && ExampleErrors.isMessage(field)) {
             return error == KafkaError.NONE ? null : error.meaning();
         }
-        if (error != KafkaError.NONE && requireNonNull(errors).isData(field)) {
+        if (FieldHints.isEnum(field) || FieldHints.isKafkaError(field)) {
+            Object code = FieldHints.isEnum(field) ? FieldHints.enumCode(field, element) : error.code();
+            return field.type() instanceof ArrayType ? List.of(code) : code;
+        }
+        if (error != KafkaError.NONE
+                && requireNonNull(errors).isData(field)
+                && !FieldHints.needsValue(field, version)) {
             return nothing(field.type());
         }
         if (field.type() instanceof StructSchema nested) {
@@ -146,6 +154,10 @@ final class ExampleMessage {
 
     /** How many elements an array has: as many as there are values for what tells them apart, the first field. */
     private int count(StructSchema element) {
+        if (FieldHints.isMapEntry(element)) {
+            // A second example key might repeat the first.
+            return 1;
+        }
         return element.fields().stream()
                 .filter(field -> field.isPositional(version))
                 .findFirst()

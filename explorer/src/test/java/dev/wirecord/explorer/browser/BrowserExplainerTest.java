@@ -125,6 +125,24 @@ class BrowserExplainerTest {
         }
     }
 
+    @Test
+    void enumConstantsAreNamed() {
+        String about = REGISTRY.codec("HeartbeatRequest")
+                .schema()
+                .body()
+                .field("GenerationId")
+                .orElseThrow()
+                .about();
+        browser.script(
+                "wirecord.schemas = wirecord.schemas.split(arguments[0]).join(arguments[1])",
+                about,
+                "Enum codes: -1 = \u65b0\ud840\udc00, 1 = Gr\u00f6\u00dfe_$1.");
+
+        String html = (String) explainedBytes(HexFormat.of().parseHex(HEARTBEAT.replace(" ", "")), Map.of());
+
+        assertTrue(html.contains("(Gr\u00f6\u00dfe_$1)"), html);
+    }
+
     /** The hashes of what the browser makes of the cases; the texts would take long to get here. */
     @SuppressWarnings("unchecked") // a script's list of numbers is one
     private static List<Number> hashes(List<Case> some) {
