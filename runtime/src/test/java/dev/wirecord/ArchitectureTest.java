@@ -57,7 +57,7 @@ class ArchitectureTest {
     private static final Map<String, Set<String>> ARROWS = Map.of(
             "codec", Set.of("error", "io", "schema", "type", "walk"),
             "compression", Set.of("error", "io"),
-            "conversation", Set.of("codec", "error", "explain", "frame", "io", "record", "schema"),
+            "conversation", Set.of("codec", "error", "explain", "frame", "io", "record", "schema", "walk"),
             "explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk"),
             "frame", Set.of("codec", "error", "io", "schema", "type"),
             "io", Set.of("error", "record", "type"),

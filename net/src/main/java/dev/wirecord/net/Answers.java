@@ -5,12 +5,15 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.rule.Decision;
 import dev.wirecord.net.rule.Rules;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Iterator;
@@ -23,6 +26,8 @@ final class Answers {
 
     /** Brokers refuse larger requests on their own; how large an answer may be is for the client to say. */
     static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
+
+    private static final Logger LOG = System.getLogger(Answers.class.getName());
 
     private final CodecRegistry registry;
     private final Rules rules;
@@ -83,7 +88,15 @@ final class Answers {
 
     /** The response that tells a client of an error, or nothing where none can carry it. */
     Optional<Object> error(Exchange exchange, Object request, KafkaError error) {
-        return errors.create(request, exchange.id().apiVersion(), error);
+        try {
+            return errors.create(request, exchange.id().apiVersion(), error);
+        } catch (InvalidValueException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "cannot respond to " + exchange + " with " + error + ", so its connection is closed",
+                    e);
+            return Optional.empty();
+        }
     }
 
     /** The frame of such a response. */

@@ -6,8 +6,8 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
-import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -55,18 +55,18 @@ public final class ErrorCodes {
         for (FieldSchema field : struct.fields()) {
             Object value = values.get(field.name());
             StructSchema parts = field.struct();
-            if (isCode(field) && value instanceof Short code) {
-                found.add(KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR));
+            if (value != null && FieldHints.isErrorCode(field)) {
+                List<?> codes = value instanceof List<?> list ? list : List.of(value);
+                for (Object each : codes) {
+                    if (each instanceof Short code) {
+                        found.add(KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR));
+                    }
+                }
             } else if (parts != null && value instanceof List<?> elements) {
                 elements.forEach(element -> collect(parts, (FieldValues) element, found));
             } else if (parts != null && value instanceof FieldValues part) {
                 collect(parts, part, found);
             }
         }
-    }
-
-    /** Whether a field holds the number of an error, as far as its schema tells. */
-    static boolean isCode(FieldSchema field) {
-        return field.type() == ScalarType.INT16 && field.name().endsWith("ErrorCode");
     }
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.conversation;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ final class ErrorMarker {
         Map<String, Object> fields = new LinkedHashMap<>(values.fields());
         for (FieldSchema field : struct.fields()) {
             if (places.isCode(field)) {
-                fields.put(field.name(), error.code());
+                fields.put(field.name(), field.type() instanceof ArrayType ? List.of(error.code()) : error.code());
             } else if (places.isMessage(field)) {
                 // Clients have a text of their own for each code, which an empty message would replace.
                 fields.put(field.name(), places.isNullable(field) ? null : "");

@@ -11,6 +11,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.util.Map;
 import java.util.Set;
 
@@ -55,7 +56,9 @@ final class ErrorPlaces {
 
     /** Whether the field is the code of the struct that it is in. A code in a tag section is about a detail of it. */
     boolean isCode(FieldSchema field) {
-        return ErrorCodes.isCode(field) && field.isPositional(version);
+        // Overwriting the keys of a Map<KafkaError, V> would make them duplicates.
+        boolean isKey = field.mapKey() && FieldHints.isKafkaError(field);
+        return FieldHints.isErrorCode(field) && !isKey && field.isPositional(version);
     }
 
     /** Whether the field is a text about the error. */

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.FieldValues;
@@ -11,6 +12,8 @@ import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -18,6 +21,10 @@ import java.util.Optional;
  * Answers any request with an error: one of Kafka's APIs, or one of your own whose response has an {@code int16} field
  * with a name that ends in {@code ErrorCode}. The code is where clients look for it: at the top of the response, or in its
  * elements, of which there is then one for each topic, partition or group that the request names.
+ *
+ * <p>A {@link KafkaError} field is an error field whatever its name, and a list or set of them gets the error as its only
+ * element. Tagged fields and other enums never get the error. The remaining fields have their defaults; an enum with
+ * neither code 0 nor a default has its lowest code, and a sealed interface has case 0.
  *
  * <p>Clients do not notice every such answer:
  *
@@ -48,7 +55,8 @@ public final class ErrorResponses {
      *     {@code acks=0}. A broker closes the connection then
      * @throws UnknownApiException when the registry lacks the request or its response
      * @throws UnsupportedVersionException when the API does not have that version, or it cannot carry the request's values
-     * @throws InvalidValueException when no version can carry the request's values
+     * @throws InvalidValueException when the response is built from the request's values and no version can carry them, or
+     *     when a wrapper record or adapter in the response rejects its field's value, such as "" or 0
      */
     @SuppressWarnings("unchecked") // the request says which record its response is
     public <R> Optional<R> create(KafkaRequest<R> request, int version, KafkaError error) {
@@ -64,16 +72,45 @@ public final class ErrorResponses {
     public Optional<Object> create(Object request, int version, KafkaError error) {
         MessageCodec<?> codec = codec(request, MessageType.REQUEST);
         MessageCodec<?> response = registry.response(codec.apiKey(), version).codec();
-        FieldValues asked = values(request, version);
+        ErrorPlaces places = new ErrorPlaces(response.schema(), version, error);
+        FieldValues asked = requestValues(request, version, places);
         if (codec.apiKey() == ApiKeys.PRODUCE && Objects.equals(asked.get("Acks"), (short) 0)) {
             return Optional.empty();
         }
-        ErrorPlaces places = new ErrorPlaces(response.schema(), version, error);
         FieldValues named =
                 new NamedParts(codec.schema(), places).answer(response.schema().body(), asked);
         return new ErrorMarker(places, error)
                 .mark(response.schema().body(), named)
-                .map(values -> record(response, version, values));
+                .map(values -> newResponse(response, version, values));
+    }
+
+    private FieldValues requestValues(Object request, int version, ErrorPlaces places) {
+        try {
+            return values(request, version);
+        } catch (InvalidValueException e) {
+            if (places.inElements()) {
+                throw e;
+            }
+            // A request with an unknown enum constant cannot be encoded again, but a server must be able to reject it.
+            return new FieldValues(Map.of(), Collections.emptySortedMap());
+        }
+    }
+
+    private static <T> T newResponse(MessageCodec<T> codec, int version, FieldValues values) {
+        try {
+            return record(
+                    codec,
+                    version,
+                    new RequiredValues(version).complete(codec.schema().body(), values));
+        } catch (MalformedMessageException e) {
+            // The caller supplied no bytes, so a byte offset would not help.
+            InvalidValueException rejected = new InvalidValueException(
+                    "cannot create an error response for " + codec.name() + " v" + version + ": "
+                            + e.fieldPath().orElse("a field") + " rejects its value: " + e.reason()
+                            + ". Give the field a valid defaultValue, make it Optional, or build the response yourself");
+            rejected.initCause(e);
+            throw rejected;
+        }
     }
 
     /**

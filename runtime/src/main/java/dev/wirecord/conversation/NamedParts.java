@@ -6,6 +6,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,7 +52,11 @@ final class NamedParts {
             StructSchema struct = field.struct();
             if (struct != null && places.leadsToCode(field)) {
                 boolean isArray = field.type() instanceof ArrayType;
-                fields.put(field.name(), isArray ? elements(field, struct, asked) : part(struct, asked));
+                fields.put(
+                        field.name(),
+                        isArray
+                                ? elements(field, struct, asked)
+                                : part(struct, asked, !FieldHints.isMapEntry(response)));
             }
         }
         return fields;
@@ -60,10 +65,10 @@ final class NamedParts {
     private List<FieldValues> elements(FieldSchema array, StructSchema struct, RequestPart asked) {
         List<List<String>> sources = sources(array, asked);
         if (sources.isEmpty()) {
-            return List.of(part(struct, RequestPart.UNNAMED));
+            return List.of(part(struct, RequestPart.UNNAMED, true));
         }
         Stream<FieldValues> elements =
-                sources.stream().flatMap(path -> follow(path, asked)).map(part -> part(struct, part));
+                sources.stream().flatMap(path -> follow(path, asked)).map(part -> part(struct, part, true));
         // What two arrays of the request name is answered once.
         return (sources.size() > 1 ? elements.distinct() : elements).toList();
     }
@@ -83,9 +88,10 @@ final class NamedParts {
         return parts;
     }
 
-    private FieldValues part(StructSchema struct, RequestPart named) {
+    /** Creates one struct. Its first field identifies the request's part, except in a map value, where the key does. */
+    private FieldValues part(StructSchema struct, RequestPart named, boolean startsWithId) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        boolean isFirst = true;
+        boolean isFirst = startsWithId;
         for (FieldSchema field : struct.fields()) {
             if (places.isData(field) && !places.leadsToCode(field)) {
                 fillIn(fields, field, named, isFirst);

@@ -1,0 +1,71 @@
+package dev.wirecord.conversation;
+
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.FieldHints;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the values of a new error response valid for enums, sealed interfaces and maps. */
+final class RequiredValues {
+
+    private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
+
+    private final int version;
+
+    RequiredValues(int version) {
+        this.version = version;
+    }
+
+    /** Returns the values with only valid enum codes, one case of each sealed interface, and no duplicate map keys. */
+    FieldValues complete(StructSchema struct, FieldValues values) {
+        Map<String, Object> fields = new LinkedHashMap<>(values.fields());
+        for (FieldSchema field : struct.fields()) {
+            Object value = values.get(field.name());
+            // A sealed value copied from the request already has its case.
+            boolean hasOtherCase = FieldHints.isCase(field) && !values.equals(DEFAULTS);
+            if (value != null) {
+                fields.put(field.name(), valid(field, value));
+            } else if (!hasOtherCase && FieldHints.needsValue(field, version)) {
+                fields.put(field.name(), valid(field, field.struct() == null ? 0 : DEFAULTS));
+            }
+        }
+        return new FieldValues(fields, values.unknownTags());
+    }
+
+    private Object valid(FieldSchema field, Object value) {
+        StructSchema struct = field.struct();
+        if (struct != null) {
+            return value instanceof List<?> list ? elements(struct, list) : complete(struct, (FieldValues) value);
+        }
+        Map<Integer, String> names = FieldHints.enumNames(field);
+        if (names.isEmpty()) {
+            return value;
+        }
+        return value instanceof List<?> codes
+                ? codes.stream()
+                        .filter(code -> names.containsKey(((Number) code).intValue()))
+                        .toList()
+                : FieldHints.enumCode(field, ((Number) value).intValue());
+    }
+
+    private List<FieldValues> elements(StructSchema struct, List<?> elements) {
+        boolean isMap = FieldHints.isMapEntry(struct);
+        Set<@Nullable Object> keys = new HashSet<>();
+        List<FieldValues> completed = new ArrayList<>(elements.size());
+        for (Object element : elements) {
+            FieldValues values = complete(struct, (FieldValues) element);
+            if (!isMap || keys.add(values.get("Key"))) {
+                completed.add(values);
+            }
+        }
+        return completed;
+    }
+}
