@@ -133,7 +133,9 @@ class ProviderSearchTest {
                 assertThrows(UnknownApiException.class, () -> nothing.codec("Poke"))
                         .getMessage());
         assertEquals(
-                "no codec for " + PingRequest.class.getName() + "; no codec provider was found. They " + why,
+                "no codec for " + PingRequest.class.getName()
+                        + ": check that it is a record annotated with @KafkaMessage and compiled with wirecord-processor"
+                        + "; no codec provider was found. They " + why,
                 assertThrows(UnknownApiException.class, () -> nothing.codec(PingRequest.class))
                         .getMessage());
         assertEquals(
