@@ -14,6 +14,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldSchemaBuilder;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
@@ -44,7 +45,9 @@ public final class ModelFactory {
                 Versions.parse(message.versions().value()),
                 Versions.parse(message.flexible().value()),
                 message.listeners().value(),
-                message.latestVersionUnstable().value(),
+                // Kafka's generator rejects the flag on other types; the wire lock reads it from the declaration.
+                message.type().value() == MessageType.REQUEST
+                        && message.latestVersionUnstable().value(),
                 body.schema(),
                 message.body().about());
         return new MessageModel(schema, body);

@@ -1,7 +1,11 @@
 package dev.wirecord.processor.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +63,15 @@ class DraftVersionTest extends LockFixture {
         assertRejected("[LockFieldChanged]", clean(), request(DRAFT), response("long"));
         Files.writeString(lock(), Files.readString(lock()).replace("versions 0-1", "versions 0"));
         assertCompiles(clean(), request(DRAFT), response("long"));
+    }
+
+    @Test
+    void onlyRequestsExportTheFlag() throws IOException {
+        Workspace workspace = clean();
+        assertCompiles(workspace, request(DRAFT), declare("shop.Order", "DATA" + DRAFT, "int id"));
+        CodecRegistry registry = CodecRegistry.load(workspace.classLoader());
+        assertTrue(SchemaPrinter.print(registry.codec("PayRequest").schema()).contains("latestVersionUnstable"));
+        assertFalse(SchemaPrinter.print(registry.codec("Order").schema()).contains("latestVersionUnstable"));
     }
 
     @ParameterizedTest
