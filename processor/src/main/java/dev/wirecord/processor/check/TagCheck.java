@@ -9,6 +9,7 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +31,11 @@ final class TagCheck implements MessageCheck {
     private static void checkNumbers(StructDeclaration struct, Diagnostics diagnostics) {
         Map<Integer, FieldDeclaration> taken = new TreeMap<>();
         long next = nextTag(struct);
-        for (FieldDeclaration field : struct.fields()) {
+        // Retired fields first, so that a reused tag is reported at the new field.
+        List<FieldDeclaration> fields = struct.fields().stream()
+                .sorted(Comparator.comparing(field -> !struct.retired().contains(field)))
+                .toList();
+        for (FieldDeclaration field : fields) {
             int tag = field.tag().value();
             if (!field.tag().written()) {
                 if (!Ranges.read(field.tagged()).orElse(Versions.NONE).isNone()) {

@@ -39,7 +39,9 @@ final class LockedLayouts {
     }
 
     private static List<LockedField> fields(StructModel struct, Versions flexible) {
-        return struct.fields().stream().map(field -> field(field, flexible)).toList();
+        return struct.schemaFields().stream()
+                .map(field -> field(field, flexible))
+                .toList();
     }
 
     private static LockedField field(FieldModel field, Versions flexible) {
