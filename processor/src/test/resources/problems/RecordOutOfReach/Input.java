@@ -13,7 +13,7 @@ class Input {
     @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4")
     record AnyRequest<T>(T value) {}
  // ^ [RecordOutOfReach] AnyRequest is generic, and generated code cannot use it. Remove its type parameters.
-    //                     ^ [UnsupportedType] T has no Kafka encoding. Use a primitive, String, UUID, ByteBuffer, byte[], Records, a record, or a List of these.
+    //                     ^ [UnsupportedType] T has no Kafka encoding. Use a concrete type.
 
     @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4")
     record PairRequest(Pair<String> pair, Hidden.Entry entry) {}

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import java.util.List;
+import java.util.Objects;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -15,8 +16,8 @@ public final class RecordElements {
 
     /** Returns the private field of a component: the only place where javac gives its annotations a position. */
     static Element fieldBehind(RecordComponentElement component) {
-        for (Element field :
-                ElementFilter.fieldsIn(component.getEnclosingElement().getEnclosedElements())) {
+        for (Element field : ElementFilter.fieldsIn(
+                Objects.requireNonNull(component.getEnclosingElement()).getEnclosedElements())) {
             if (field.getKind() == ElementKind.FIELD
                     && field.getSimpleName().contentEquals(component.getSimpleName())) {
                 return field;

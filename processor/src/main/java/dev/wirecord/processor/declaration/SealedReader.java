@@ -31,7 +31,7 @@ final class SealedReader {
     // A constructor has at most 254 parameters, and unknown cases take one.
     private static final int MAX_CASES = 253;
 
-    // Methods without parameters that a record, or a class from Kafka's generator, already has.
+    // Names that a record, or a class from Kafka's generator, already uses.
     private static final Set<String> METHODS =
             Set.of("clone", "duplicate", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
 

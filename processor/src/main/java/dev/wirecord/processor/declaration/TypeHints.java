@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 
@@ -16,6 +17,9 @@ final class TypeHints {
         String simple = TypeNames.simple(name);
         if (name.isBoxedPrimitive() && !name.unbox().equals(TypeName.CHAR)) {
             return name.unbox() + ", or Optional<" + simple + "> if it can be absent";
+        }
+        if (type.getKind() == TypeKind.TYPEVAR) {
+            return "a concrete type";
         }
         if (type instanceof WildcardType wildcard) {
             return wildcard.getExtendsBound() == null

@@ -105,7 +105,7 @@ class InventorySampleTest {
                 "client sends    0000004e03e90003000000010006" + "73616d706c65" + "00",
                 lines.get(0).substring(0, 58));
         assertEquals(
-                "in version 1    ReserveStockRequest v1: customerId holds a value, and only versions 2+ have that field",
+                "in version 1    ReserveStockRequest v1: customerId must be its default, 00000000-0000-0000-0000-000000000000, because only versions 2+ have that field",
                 lines.get(4));
     }
 

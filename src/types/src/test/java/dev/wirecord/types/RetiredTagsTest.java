@@ -38,7 +38,7 @@ class RetiredTagsTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
     record Forwarded(TaggedFields unknown) {
         @KafkaRetired
-        private record Retired(@KafkaField(tag = 0) int discount) {}
+        record Retired(@KafkaField(tag = 0) int discount) {}
     }
 
     @Test
