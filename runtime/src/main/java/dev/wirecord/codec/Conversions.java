@@ -6,11 +6,13 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
  * Converts between Java types and wire types for generated code. Programs do not need this class.
@@ -30,12 +32,16 @@ public final class Conversions {
         return ConversionException.inField(struct, field, cause);
     }
 
-    /** Wraps a checked exception from an adapter, so that it becomes the cause of the codec's exception. */
-    public static RuntimeException unchecked(Throwable cause) {
+    /**
+     * Wraps an exception, checked or not, so that it becomes the cause of the codec's exception.
+     *
+     * @param path the path within the field, such as {@code [3].key}; empty for the whole field
+     */
+    public static RuntimeException failedAt(String path, Throwable cause) {
         if (cause instanceof Error error) {
             throw error;
         }
-        return ConversionException.inElement("", cause);
+        return ConversionException.inElement(path, cause);
     }
 
     /** Creates the exception for a component that was not set in a builder and whose default is invalid. */
@@ -108,29 +114,49 @@ public final class Conversions {
         }
     }
 
-    /** Returns an unmodifiable list of the converted elements. */
-    public static <A, B> List<B> toList(List<A> elements, Function<A, B> conversion) {
-        return WireCollections.toList(elements, conversion);
+    /** Compares strings, UUIDs or byte buffers by their unsigned bytes on the wire. */
+    public static <W extends Comparable<W>> int compare(W left, W right) {
+        return WireOrder.order(left, right);
     }
 
-    /** Returns the wire values of a set in ascending order, and rejects duplicates among them. */
-    public static <E, W> List<W> toSortedList(Set<E> elements, Function<E, W> toWire) {
-        return WireCollections.toSortedList(elements, toWire);
+    /**
+     * Sorts the wire values of a set or the entries of a map in place, rejects duplicates, and returns the list.
+     *
+     * @param keys the set, or the map's keys
+     */
+    public static <W extends Comparable<W>> List<W> sorted(List<W> wire, Set<?> keys) {
+        HashCollisions.check(keys);
+        wire.sort(WireOrder.DISTINCT);
+        return wire;
     }
 
-    /** Returns the entries of a map in ascending order of their wire keys, and rejects duplicates among those. */
-    public static <K, V, W, E> List<E> toSortedList(
-            Map<K, V> map, Function<K, W> keyToWire, BiFunction<W, V, E> entry) {
-        return WireCollections.toSortedList(map, keyToWire, entry);
+    /** Returns an unmodifiable set in the order of {@code elements}, and rejects duplicates among their wire values. */
+    public static <E, W extends Comparable<W>> Set<E> toSet(List<E> elements, List<W> wire) {
+        HashCollisions.check(elements);
+        Set<E> set = new LinkedHashSet<>(capacity(elements));
+        for (int i = 0; i < elements.size(); i++) {
+            set.add(elements.get(i));
+        }
+        if (set.size() < wire.size()) {
+            // Different wire values may become one element, as unknown enum codes do. Sorting rejects only equal ones.
+            new ArrayList<>(wire).sort(WireOrder.DISTINCT);
+        }
+        return Collections.unmodifiableSet(set);
     }
 
-    /** Returns an unmodifiable set in wire order, and rejects duplicate wire values. */
-    public static <W, E> Set<E> toSet(List<W> wire, Function<W, E> fromWire) {
-        return WireCollections.toSet(wire, fromWire);
+    /** Returns an unmodifiable map in the order of {@code keys}, and rejects duplicate keys. */
+    public static <K, V> Map<K, V> toMap(List<K> keys, List<V> values) {
+        HashCollisions.check(keys);
+        Map<K, V> map = new LinkedHashMap<>(capacity(keys));
+        for (int i = 0; i < keys.size(); i++) {
+            if (map.put(keys.get(i), values.get(i)) != null) {
+                throw failedAt("[" + i + "].key", new IllegalArgumentException("duplicate key"));
+            }
+        }
+        return Collections.unmodifiableMap(map);
     }
 
-    /** Returns an unmodifiable map in wire order, and rejects duplicate keys. */
-    public static <E, K, V> Map<K, V> toMap(List<E> entries, Function<E, K> key, Function<E, V> value) {
-        return WireCollections.toMap(entries, key, value);
+    private static int capacity(List<?> elements) {
+        return elements.size() + (elements.size() + 2) / 3;
     }
 }

@@ -12,12 +12,12 @@ import java.util.UUID;
  */
 final class HashCollisions {
 
-    static final int LIMIT = 256;
+    private static final int LIMIT = 256;
 
     private HashCollisions() {}
 
     /** Returns false for the key types that a {@code HashMap} is known to keep in a search tree. */
-    static boolean areSlowFor(Object key) {
+    private static boolean areSlowFor(Object key) {
         return !(key instanceof String
                 || key instanceof Integer
                 || key instanceof Long

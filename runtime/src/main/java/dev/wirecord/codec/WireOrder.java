@@ -23,8 +23,8 @@ enum WireOrder implements Comparator<Object> {
         return order;
     }
 
-    @SuppressWarnings("unchecked") // the remaining wire types are boxed primitives
-    private static int order(Object left, Object right) {
+    @SuppressWarnings("unchecked") // the remaining wire types are boxed primitives and map entries
+    static int order(Object left, Object right) {
         if (left instanceof String text) {
             return orderStrings(text, (String) right);
         }

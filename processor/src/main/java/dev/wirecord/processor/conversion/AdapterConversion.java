@@ -41,7 +41,7 @@ public record AdapterConversion(
                 .beginControlFlow("try")
                 .add(call)
                 .nextControlFlow("catch ($T e)", Throwable.class)
-                .addStatement("throw $T.unchecked(e)", CodeScope.CONVERSIONS)
+                .addStatement("throw $T.failedAt(\"\", e)", CodeScope.CONVERSIONS)
                 .endControlFlow()
                 .build();
     }

@@ -2,7 +2,6 @@ package dev.wirecord.processor.conversion;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
@@ -12,31 +11,51 @@ import java.util.Map;
  * A {@code Map} as an array of the synthetic struct {@code {Key, Value}}. Keys are converted here, because the entries are
  * sorted by wire key. A value is an ordinary field of the entry, with a conversion of its own.
  */
-public record MapConversion(TypeName javaType, ClassName entry, Conversion key) implements Conversion {
+public record MapConversion(TypeName javaType, ClassName entry, Conversion key, TypeName valueType)
+        implements Conversion {
 
     @Override
     public TypeName wireType() {
-        return ParameterizedTypeName.get(ClassName.get(List.class), entry);
+        return ElementLoops.listOf(entry);
     }
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        CodeBlock body = CodeBlock.builder()
+                .add(ElementLoops.newList(entry, "wire", "value.size()"))
+                .beginControlFlow(
+                        "for ($T<$T, $T> entry : value.entrySet())",
+                        Map.Entry.class,
+                        key.javaType().box(),
+                        valueType.box())
+                .addStatement("$T key =$W$L", key.javaType(), ElementLoops.nonNull("entry.getKey()", "key"))
+                .addStatement(
+                        "wire.add(new $T($L,$W$L))",
+                        entry,
+                        key.toWire(CodeBlock.of("key"), scope),
+                        ElementLoops.nonNull("entry.getValue()", "value"))
+                .endControlFlow()
+                .addStatement("return $T.sorted(wire, value.keySet())", CodeScope.CONVERSIONS)
+                .build();
         return CodeBlock.of(
-                "$T.toSortedList($L,$Wkey -> $L,$W$T::new)",
-                CodeScope.CONVERSIONS,
-                value,
-                key.toWire(CodeBlock.of("key"), scope),
-                entry);
+                "$N($L)", scope.method(ElementLoops.methodName(key, "MapToWire"), wireType(), javaType, body), value);
     }
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        CodeBlock converted = key.fromWire(CodeBlock.of("value.get(i).key()"), scope);
+        CodeBlock body = CodeBlock.builder()
+                .add(ElementLoops.newList(key.javaType(), "keys", "value.size()"))
+                .add(ElementLoops.newList(valueType, "values", "value.size()"))
+                .add(ElementLoops.indexed(
+                        "value.size()",
+                        ".key",
+                        CodeBlock.of("keys.add($L)", converted),
+                        CodeBlock.of("values.add(value.get(i).value())")))
+                .addStatement("return $T.toMap(keys, values)", CodeScope.CONVERSIONS)
+                .build();
         return CodeBlock.of(
-                "$T.toMap($L,$Wentry -> $L,$W$T::value)",
-                CodeScope.CONVERSIONS,
-                wire,
-                key.fromWire(CodeBlock.of("entry.key()"), scope),
-                entry);
+                "$N($L)", scope.method(ElementLoops.methodName(key, "MapFromWire"), javaType, wireType(), body), wire);
     }
 
     @Override

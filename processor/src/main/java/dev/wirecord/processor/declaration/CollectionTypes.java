@@ -1,9 +1,10 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.conversion.CollectionConversion;
+import dev.wirecord.processor.conversion.ListConversion;
 import dev.wirecord.processor.conversion.MapConversion;
 import dev.wirecord.processor.conversion.Plain;
+import dev.wirecord.processor.conversion.SetConversion;
 import dev.wirecord.processor.model.Carrier;
 import java.util.List;
 
@@ -19,10 +20,13 @@ final class CollectionTypes {
         if (!isElement(element)) {
             return JavaType.unsupported(name, TypeHints.wrapInRecord(element));
         }
-        JavaType list = JavaType.list(name, element);
-        return element.conversion() instanceof Plain
-                ? list
-                : list.convertedBy(new CollectionConversion(name, false, element.conversion()));
+        if (element.conversion() instanceof Plain) {
+            return JavaType.list(name, element);
+        }
+        JavaType array = element.conversion().wireType().isPrimitive()
+                ? JavaType.of(name, Carrier.PRIMITIVE_ARRAY, element.scalar())
+                : JavaType.list(name, element);
+        return array.convertedBy(new ListConversion(name, element.conversion()));
     }
 
     static JavaType set(TypeName name, JavaType element) {
@@ -35,7 +39,7 @@ final class CollectionTypes {
             return JavaType.unsupported(
                     name, keyHint(element, list + ", because the elements of a Set must be scalars"));
         }
-        return JavaType.list(name, element).convertedBy(new CollectionConversion(name, true, element.conversion()));
+        return JavaType.list(name, element).convertedBy(new SetConversion(name, element.conversion()));
     }
 
     static JavaType map(TypeName name, JavaType key, JavaType value, TypeUse use, SyntheticStructs synthetic) {
@@ -56,7 +60,7 @@ final class CollectionTypes {
                         synthetic.key(key.wireSide(), use.part("Key")),
                         synthetic.field("value", value, use.part("Value"), "")));
         return JavaType.list(name, entry)
-                .convertedBy(new MapConversion(name, entry.struct().className(), key.conversion()));
+                .convertedBy(new MapConversion(name, entry.struct().className(), key.conversion(), value.name()));
     }
 
     private static boolean isElement(JavaType type) {

@@ -1,7 +1,11 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.conversion.CodeScope;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.List;
@@ -25,9 +29,25 @@ final class SyntheticRecordEmitter {
         if (struct.keepsTaggedFields()) {
             components.addParameter(RuntimeNames.TAGGED_FIELDS, struct.taggedFields());
         }
-        return TypeSpec.recordBuilder(struct.className().simpleName())
+        TypeSpec.Builder record = TypeSpec.recordBuilder(struct.className().simpleName())
                 .addModifiers(Modifier.PRIVATE)
-                .recordConstructor(components.build())
+                .recordConstructor(components.build());
+        if (struct.schema().isKeyed()) {
+            record.addSuperinterface(ParameterizedTypeName.get(ClassName.get(Comparable.class), struct.className()))
+                    .addMethod(compareKeys(struct));
+        }
+        return record.build();
+    }
+
+    private static MethodSpec compareKeys(StructModel entry) {
+        TypeName key = entry.field("key").wireType();
+        return MethodSpec.methodBuilder("compareTo")
+                .addAnnotation(Override.class)
+                .addModifiers(Modifier.PUBLIC)
+                .returns(TypeName.INT)
+                .addParameter(entry.className(), "other")
+                .addStatement(
+                        "return $T.compare(key, other.key)", key.isPrimitive() ? key.box() : CodeScope.CONVERSIONS)
                 .build();
     }
 }

@@ -1,0 +1,47 @@
+package dev.wirecord.processor.conversion;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Emits the loops that convert the elements of lists, sets and maps. Each codec has its own, so that the JIT can inline them. */
+final class ElementLoops {
+
+    private ElementLoops() {}
+
+    static TypeName listOf(TypeName element) {
+        return ParameterizedTypeName.get(ClassName.get(List.class), element.box());
+    }
+
+    /** Emits the declaration of an empty list with room for {@code size} elements. */
+    static CodeBlock newList(TypeName element, String name, String size) {
+        return CodeBlock.of("$T $N = new $T<>($L);\n", listOf(element), name, ArrayList.class, size);
+    }
+
+    static CodeBlock nonNull(String value, String what) {
+        return CodeBlock.of("$T.requireNonNull($L, $S)", Objects.class, value, what + " must not be null");
+    }
+
+    /** Emits a loop over {@code i} that adds the index, followed by {@code path}, to the path of a rejected value. */
+    static CodeBlock indexed(String size, String path, CodeBlock... statements) {
+        CodeBlock.Builder loop = CodeBlock.builder()
+                .beginControlFlow("for (int i = 0; i < $L; i++)", size)
+                .beginControlFlow("try");
+        Stream.of(statements).forEach(loop::addStatement);
+        return loop.nextControlFlow("catch ($T e)", RuntimeException.class)
+                .addStatement("throw $T.failedAt($S + i + $S, e)", CodeScope.CONVERSIONS, "[", "]" + path)
+                .endControlFlow()
+                .endControlFlow()
+                .build();
+    }
+
+    /** Returns a method name such as {@code statusListToWire}. */
+    static String methodName(Conversion element, String suffix) {
+        return (element.javaType().box() instanceof ClassName name ? name.simpleName() : "") + suffix;
+    }
+}

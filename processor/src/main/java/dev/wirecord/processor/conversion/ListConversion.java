@@ -1,0 +1,79 @@
+package dev.wirecord.processor.conversion;
+
+import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.schema.FieldSchema;
+import java.util.Collections;
+import java.util.List;
+
+/** A {@code List} whose elements are converted. Numbers pass through a primitive array, so that they are not boxed. */
+public record ListConversion(TypeName javaType, Conversion element) implements Conversion {
+
+    private boolean isPrimitive() {
+        return element.wireType().isPrimitive();
+    }
+
+    @Override
+    public TypeName wireType() {
+        return isPrimitive() ? ArrayTypeName.of(element.wireType()) : ElementLoops.listOf(element.wireType());
+    }
+
+    @Override
+    public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        CodeBlock body = CodeBlock.builder()
+                .addStatement("$T elements = indexed(value)", javaType)
+                .addStatement("int size = elements.size()")
+                .add(
+                        isPrimitive()
+                                ? CodeBlock.of("$1T[] wire = new $1T[size];\n", element.wireType())
+                                : ElementLoops.newList(element.wireType(), "wire", "size"))
+                .add(ElementLoops.indexed(
+                        "size",
+                        "",
+                        CodeBlock.of(
+                                "$T element =$W$L",
+                                element.javaType(),
+                                ElementLoops.nonNull("elements.get(i)", "element")),
+                        CodeBlock.of(
+                                isPrimitive() ? "wire[i] = $L" : "wire.add($L)",
+                                element.toWire(CodeBlock.of("element"), scope))))
+                .addStatement("return wire")
+                .build();
+        return CodeBlock.of(
+                "$N($L)",
+                scope.method(ElementLoops.methodName(element, "ListToWire"), wireType(), javaType, body),
+                value);
+    }
+
+    @Override
+    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        String size = isPrimitive() ? "value.length" : "value.size()";
+        CodeBlock converted = element.fromWire(CodeBlock.of(isPrimitive() ? "value[i]" : "value.get(i)"), scope);
+        CodeBlock body = CodeBlock.builder()
+                .add(ElementLoops.newList(element.javaType(), "elements", size))
+                .add(ElementLoops.indexed(size, "", CodeBlock.of("elements.add($L)", converted)))
+                .addStatement("return $T.unmodifiableList(elements)", Collections.class)
+                .build();
+        return CodeBlock.of(
+                "$N($L)",
+                scope.method(ElementLoops.methodName(element, "ListFromWire"), javaType, wireType(), body),
+                wire);
+    }
+
+    @Override
+    public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
+        return CodeBlock.of("$T.of()", List.class);
+    }
+
+    @Override
+    public Meaning meaning() {
+        return element.meaning();
+    }
+
+    @Override
+    public List<ClassName> userClasses() {
+        return element.userClasses();
+    }
+}
