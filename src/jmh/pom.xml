@@ -77,7 +77,17 @@
               <artifactId>jmh-generator-annprocess</artifactId>
               <version>${jmh.version}</version>
             </path>
+            <path>
+              <groupId>dev.wirecord</groupId>
+              <artifactId>wirecord-processor</artifactId>
+              <version>${project.version}</version>
+            </path>
           </annotationProcessorPaths>
+          <!-- Codecs without a provider: a second one would change the measured start of CodecRegistry.load(). -->
+          <annotationProcessors>
+            <annotationProcessor>dev.wirecord.processor.CodecProcessor</annotationProcessor>
+            <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
+          </annotationProcessors>
         </configuration>
       </plugin>
       <plugin>
