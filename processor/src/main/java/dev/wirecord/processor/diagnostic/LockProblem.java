@@ -12,6 +12,11 @@ public enum LockProblem implements ProblemType {
     LOCK_FIELD_MOVED(
             "%s has another position in versions %s, which are locked. Move it back; only tagged fields and fields of new versions can go anywhere."),
     LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s."),
+    LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it."),
+    LOCK_CODE_REMOVED(
+            "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it."),
+    LOCK_CODE_NEW(
+            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock."),
     LOCK_UNREADABLE(
             "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(

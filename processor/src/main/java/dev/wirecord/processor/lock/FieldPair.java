@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -20,20 +21,37 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
      * @param unpaired the pairs without a locked side
      * @param locked the locked fields, of which those without a partner are left in the list
      */
-    static List<FieldPair> match(List<FieldPair> unpaired, List<LockedField> locked) {
-        List<FieldPair> byName =
-                match(unpaired, locked, (one, other) -> one.name().equals(other.name()));
-        return match(byName, locked, LockedField::hasBytesOf);
+    static List<FieldPair> match(List<FieldPair> unpaired, List<LockedField> locked, StructDeclaration struct) {
+        List<LockedField> all = List.copyOf(locked);
+        BiPredicate<FieldPair, LockedField> name =
+                (pair, field) -> pair.now.name().equals(field.name()) && !pair.replacesRetired(field, all, struct);
+        BiPredicate<FieldPair, LockedField> bytes =
+                (pair, field) -> pair.isNullableOptional() ? pair.now.hasEncodingOf(field) : pair.now.hasBytesOf(field);
+        // The user does not choose the names in a synthetic struct, so an equal name may be a coincidence.
+        return struct.synthetic()
+                ? match(match(match(unpaired, locked, name.and(bytes)), locked, bytes), locked, name)
+                : match(match(unpaired, locked, name), locked, bytes);
+    }
+
+    /** Returns whether the field is an optional whose empty value, and therefore its default, is null. */
+    boolean isNullableOptional() {
+        return declaration.type().isOptional() && now.defaultText().equals("null");
+    }
+
+    /** Returns whether {@code field} is now retired and this field has a new tag, so that it may reuse the name. */
+    private boolean replacesRetired(LockedField field, List<LockedField> all, StructDeclaration struct) {
+        return struct.retired().stream().anyMatch(retired -> retired.tag().value() == field.tag())
+                && all.stream().noneMatch(other -> other.hasTag() && other.tag() == now.tag());
     }
 
     private static List<FieldPair> match(
-            List<FieldPair> pairs, List<LockedField> locked, BiPredicate<LockedField, LockedField> same) {
+            List<FieldPair> pairs, List<LockedField> locked, BiPredicate<FieldPair, LockedField> same) {
         List<FieldPair> matched = new ArrayList<>();
         for (FieldPair pair : pairs) {
             LockedField partner = pair.locked != null
                     ? null
                     : locked.stream()
-                            .filter(field -> same.test(pair.now, field))
+                            .filter(field -> same.test(pair, field))
                             .findFirst()
                             .orElse(null);
             locked.remove(partner);

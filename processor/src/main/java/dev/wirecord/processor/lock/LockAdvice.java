@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.conversion.Meaning;
 import dev.wirecord.schema.Versions;
 
 /**
@@ -19,6 +20,11 @@ record LockAdvice(Versions locked, Versions declared) {
                     ? "to retire its tag, move the component unchanged into a nested `@KafkaRetired record Retired(...) {}`"
                     : "the versions in which it is not tagged still need it";
         }
+        if (!hasDefault(field)) {
+            return field.meaning().kind() == Meaning.Kind.ENUM
+                    ? "to retire it, make it an Optional with `absent = \"0\"` and " + end(field) + raise()
+                    : "it has no default, so every version needs it";
+        }
         return hasEnded(field, around) ? STILL_NEEDED : "to retire it, write " + end(field) + raise();
     }
 
@@ -33,25 +39,64 @@ record LockAdvice(Versions locked, Versions declared) {
     }
 
     /** Advises on a change that needs a new field. */
-    String replace(LockedField field, Versions around) {
+    private String replace(String subject, LockedField field, Versions around) {
         if (field.hasTag()) {
-            return "to change it, add a field with the next unused tag";
+            return "to change " + subject + ", add a field with the next unused tag";
+        }
+        if (!hasDefault(field) && !hasEnded(field, around)) {
+            return "to change " + subject + ", keep it and add an Optional field with " + versions(next()) + raise();
         }
         return hasEnded(field, around)
                 ? STILL_NEEDED
-                : "to change it, end it with " + end(field) + " and add another with " + versions(next()) + raise();
+                : "to change " + subject + ", end it with " + end(field) + " and add another with " + versions(next())
+                        + raise();
+    }
+
+    /** Advises on replacing the record component that contains a changed field. */
+    String replace(FieldSite site) {
+        FieldSite component = site.component();
+        String subject = site.isSynthetic() ? component.label() : "it";
+        return replace(subject, component.pair().locked(), component.scope().versions());
+    }
+
+    /** Advises on a code that released readers would reject. */
+    String addCode(FieldSite site) {
+        FieldSite component = site.component();
+        LockedField field = component.pair().locked();
+        String keep = "Give " + component.label() + " a type with only the locked codes";
+        if (hasEnded(field, component.scope().versions())) {
+            return keep;
+        }
+        return keep + ", and use the new code in a new Optional field with "
+                + (field.hasTag()
+                        ? versions(field.tagged().isNone() ? next() : field.tagged()) + " and the next unused tag"
+                        : versions(next()) + raise());
     }
 
     /** Advises on a changed nullable range, which must cover all of a field's tagged versions or none. */
     String changeNullable(LockedField field, Versions around) {
         return field.nullable().isNone() && !field.hasTag() && !hasEnded(field, around)
                 ? "to allow null, write `nullable = \"" + next() + "\"`" + raise()
-                : replace(field, around);
+                : replace("it", field, around);
     }
 
     /** Advises on making the message flexible. */
     String becomeFlexible() {
         return "to make it flexible, write `flexible = \"" + next() + "\"`" + raise();
+    }
+
+    /** Returns whether the field has a Java value in versions without it. */
+    private static boolean hasDefault(LockedField field) {
+        LockedMeaning meaning = field.meaning();
+        if (field.isEmptyByDefault()
+                || !field.defaultText().isEmpty()
+                || !meaning.absent().isEmpty()) {
+            return true;
+        }
+        return meaning.kind() == Meaning.Kind.ENUM
+                ? meaning.codes().containsKey(0)
+                : meaning.kind() != Meaning.Kind.SEALED
+                        && field.fields().stream().allMatch(LockAdvice::hasDefault);
     }
 
     private boolean hasEnded(LockedField field, Versions around) {

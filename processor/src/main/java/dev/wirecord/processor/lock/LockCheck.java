@@ -5,14 +5,15 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
+import java.util.List;
 
 /** Compares a message with what is locked of it, version by version: what other versions are like does not matter. */
 final class LockCheck {
 
     private LockCheck() {}
 
-    /** Reports each edit that changes the bytes of a locked version, where it was made. */
-    static void check(
+    /** Reports each edit that changes the bytes of a locked version, where it was made, and returns what to lock. */
+    static LockedMessage check(
             LockedMessage locked, LockedMessage now, MessageDeclaration declaration, Diagnostics diagnostics) {
         Versions versions = locked.versions();
         if (!now.api().equals(locked.api())) {
@@ -29,7 +30,7 @@ final class LockCheck {
         }
         if (!now.versions().contains(versions)) {
             reportRemovedVersions(locked, now.versions(), declaration.versions().anchor(), diagnostics);
-            return;
+            return now;
         }
         LockAdvice advice = new LockAdvice(versions, now.versions());
         Versions before = locked.flexible().intersect(versions);
@@ -39,8 +40,9 @@ final class LockCheck {
             SourceAnchor anchor = declaration.flexible().anchor();
             changed("flexible range", locked.flexible(), now.flexible(), remedy, anchor, diagnostics);
         }
-        new StructLockCheck(versions, before, advice, diagnostics)
-                .check(locked.fields(), now.fields(), declaration.body(), versions);
+        List<LockedField> fields = new StructLockCheck(versions, before, advice, diagnostics)
+                .check(locked.fields(), now.fields(), declaration.body(), StructScope.of(locked));
+        return new LockedMessage(now.record(), now.api(), now.versions(), now.flexible(), fields);
     }
 
     private static void reportRemovedVersions(

@@ -1,13 +1,16 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.conversion.Meaning;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +25,8 @@ import java.util.regex.Pattern;
  *   Entries []struct 1+ nullable 2+
  *     Key string 0+
  *   RackId string 3+ tag 0 nullable 3+ default null
+ *   Mode int8 4+ as enum fallback 4+
+ *     0 = SOFT
  * </pre>
  */
 final class LockText {
@@ -36,7 +41,10 @@ final class LockText {
             "([^\\s:]+): ([a-z-]+(?: (-?[0-9]+))?), versions (" + RANGE + "), flexible (" + RANGE + ")");
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
-            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?(?: default (.+))?");
+            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
+            + "(?: as (?<kind>[a-z-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
+            + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
+    private static final Pattern CODE = Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)");
 
     private final List<String> lines;
     private int next;
@@ -102,6 +110,9 @@ final class LockText {
         Versions nullable = parts.group(7) == null ? Versions.NONE : range(parts.group(7));
         Versions flexible = parts.group(8) == null ? null : range(parts.group(8));
         int tag = hasTag ? number(parts.group(5)) : FieldSchema.NO_TAG;
+        Meaning.Kind kind = parts.group("kind") == null ? Meaning.Kind.PLAIN : kind(parts.group("kind"));
+        Versions fallback = parts.group("fallback") == null ? Versions.NONE : range(parts.group("fallback"));
+        String absent = parts.group("absent") == null ? "" : parts.group("absent");
         next++;
         return new LockedField(
                 parts.group(2),
@@ -111,8 +122,34 @@ final class LockText {
                 tagged,
                 nullable,
                 flexible,
-                parts.group(9) == null ? "" : parts.group(9),
+                parts.group("default") == null ? "" : parts.group("default"),
+                new LockedMeaning(kind, codes(kind, indent + 2), fallback, absent),
                 fields(indent + 2));
+    }
+
+    private Meaning.Kind kind(String keyword) throws LockFault {
+        return Arrays.stream(Meaning.Kind.values())
+                .filter(kind -> kind != Meaning.Kind.PLAIN
+                        && LockedMeaning.keyword(kind).equals(keyword))
+                .findFirst()
+                .orElseThrow(this::unreadable);
+    }
+
+    private SortedMap<Integer, String> codes(Meaning.Kind kind, int indent) throws LockFault {
+        SortedMap<Integer, String> codes = new TreeMap<>();
+        for (; next < lines.size(); next++) {
+            Matcher parts = CODE.matcher(lines.get(next));
+            if (!parts.matches()) {
+                break;
+            }
+            if (parts.group(1).length() != indent || (kind != Meaning.Kind.ENUM && kind != Meaning.Kind.SEALED)) {
+                throw unreadable();
+            }
+            if (codes.put(number(parts.group(2)), parts.group(3)) != null) {
+                throw new LockFault(LockProblem.LOCK_TWICE, next + 1, "code " + parts.group(2));
+            }
+        }
+        return codes;
     }
 
     private Versions range(String text) throws LockFault {
@@ -152,6 +189,7 @@ final class LockText {
     private static void print(List<LockedField> fields, String indent, StringBuilder text) {
         for (LockedField field : fields) {
             text.append(indent).append(line(field)).append('\n');
+            field.meaning().codes().forEach((code, name) -> text.append(indent + "  " + code + " = " + name + "\n"));
             print(field.fields(), indent + "  ", text);
         }
     }
@@ -165,6 +203,10 @@ final class LockText {
         }
         line.append(field.nullable().isNone() ? "" : " nullable " + field.nullable());
         line.append(field.flexible() == null ? "" : " flexible " + field.flexible());
+        LockedMeaning meaning = field.meaning();
+        line.append(meaning.kind() == Meaning.Kind.PLAIN ? "" : " as " + LockedMeaning.keyword(meaning.kind()));
+        line.append(meaning.fallback().isNone() ? "" : " fallback " + meaning.fallback());
+        line.append(meaning.absent().isEmpty() ? "" : " absent " + meaning.absent());
         line.append(field.defaultText().isEmpty() ? "" : " default " + field.defaultText());
         return line.toString();
     }

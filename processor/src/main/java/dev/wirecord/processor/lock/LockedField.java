@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param nullable the versions in which it may be null
  * @param flexible the versions in which its length is compact, or its struct flexible; null when the message decides
  * @param defaultText its default in the words of the lock, empty for the one that its type has anyway
+ * @param meaning its codes, time unit and absent value
  * @param fields for a struct, or an array of them, what is in it
  */
 record LockedField(
@@ -27,6 +29,7 @@ record LockedField(
         Versions nullable,
         Versions flexible,
         String defaultText,
+        LockedMeaning meaning,
         List<LockedField> fields) {
 
     LockedField {
@@ -51,6 +54,7 @@ record LockedField(
                 open(nullable.intersect(common), around),
                 flexible == null ? null : open(flexible.intersect(common), around),
                 defaultText,
+                meaning.withFallback(open(meaning.fallback().intersect(common), common)),
                 within(fields, common)));
     }
 
@@ -73,10 +77,27 @@ record LockedField(
         return versions.subtract(tagged).orElse(versions);
     }
 
-    /** Whether the two are the same but for their names. */
+    /** Returns whether the default is null or an empty array, and so does not depend on members or codes. */
+    boolean isEmptyByDefault() {
+        return type.startsWith("[]") || defaultText.equals("null");
+    }
+
+    LockedField with(LockedMeaning newMeaning, List<LockedField> members) {
+        return new LockedField(name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, members);
+    }
+
+    /** Returns whether the two are the same except for their names, meanings and members. */
     boolean hasBytesOf(LockedField other) {
-        LockedField renamed =
-                new LockedField(other.name, type, versions, tag, tagged, nullable, flexible, defaultText, other.fields);
-        return renamed.equals(other);
+        return hasEncodingOf(other) && defaultText.equals(other.defaultText);
+    }
+
+    /** Compares like {@link #hasBytesOf}, but also ignores the default. */
+    boolean hasEncodingOf(LockedField other) {
+        return type.equals(other.type)
+                && versions.equals(other.versions)
+                && tag == other.tag
+                && tagged.equals(other.tagged)
+                && nullable.equals(other.nullable)
+                && Objects.equals(flexible, other.flexible);
     }
 }

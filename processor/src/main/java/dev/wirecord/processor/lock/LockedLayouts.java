@@ -1,14 +1,19 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.conversion.Meaning;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What of a model decides bytes. */
 final class LockedLayouts {
@@ -40,11 +45,11 @@ final class LockedLayouts {
 
     private static List<LockedField> fields(StructModel struct, Versions flexible) {
         return struct.schemaFields().stream()
-                .map(field -> field(field, flexible))
+                .map(field -> field(field, struct, flexible))
                 .toList();
     }
 
-    private static LockedField field(FieldModel field, Versions flexible) {
+    private static LockedField field(FieldModel field, StructModel owner, Versions flexible) {
         FieldSchema schema = field.schema();
         String element = field.struct() == null ? field.scalar().kafkaName() : "struct";
         return new LockedField(
@@ -56,7 +61,28 @@ final class LockedLayouts {
                 schema.nullable(),
                 field.struct() == null ? schema.flexible() : override(field.struct(), flexible),
                 defaultText(field),
+                meaning(field, owner),
                 field.struct() == null ? List.of() : fields(field.struct(), flexible));
+    }
+
+    private static LockedMeaning meaning(FieldModel field, StructModel owner) {
+        Meaning meaning = field.conversion().meaning();
+        SortedMap<Integer, String> codes = new TreeMap<>(meaning.codes());
+        if (meaning.kind() == Meaning.Kind.SEALED) {
+            // Cases with the same simple name could otherwise swap their codes unnoticed.
+            codes.replaceAll((code, name) -> Collections.frequency(
+                                    meaning.codes().values(), name)
+                            == 1
+                    ? name
+                    : field.struct().fields().get(code).struct().className().canonicalName());
+        }
+        // A Map rejects two unknown codes as a duplicate key, so its fallback does not count.
+        boolean isMapKey = owner.synthetic() && field.schema().mapKey();
+        return new LockedMeaning(
+                meaning.kind(),
+                codes,
+                meaning.hasFallback() && !isMapKey ? Versions.ALL : Versions.NONE,
+                meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
     }
 
     /** None for a struct that stays as it was before the message became flexible, and otherwise null. */

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.conversion.Meaning;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Compares the fields of a record with those that are locked. */
 final class StructLockCheck {
@@ -28,12 +30,13 @@ final class StructLockCheck {
     }
 
     /**
-     * Reports what differs.
+     * Reports what differs, and returns {@code now} with the meanings that the lock must keep.
      *
      * @param now the fields as {@code struct} has them, one for each
-     * @param around the locked versions in which the struct occurs
      */
-    void check(List<LockedField> locked, List<LockedField> now, StructDeclaration struct, Versions around) {
+    List<LockedField> check(
+            List<LockedField> locked, List<LockedField> now, StructDeclaration struct, StructScope scope) {
+        Versions around = scope.versions();
         List<LockedField> before = LockedField.within(locked, around);
         List<FieldPair> unpaired = new ArrayList<>();
         for (int i = 0; i < now.size(); i++) {
@@ -41,22 +44,39 @@ final class StructLockCheck {
             now.get(i).within(around).ifPresent(clipped -> unpaired.add(new FieldPair(field, clipped, null)));
         }
         List<LockedField> gone = new ArrayList<>(before);
-        List<FieldPair> pairs = FieldPair.match(unpaired, gone);
+        List<FieldPair> pairs = FieldPair.match(unpaired, gone, struct);
+        List<FieldPair> moved = FieldOrder.moved(pairs, before);
+        FieldSite holder = scope.holder();
+        boolean hasNew = pairs.stream()
+                .anyMatch(pair ->
+                        pair.locked() == null && !pair.now().positional().isNone());
+        if (holder != null && (hasNew || !gone.isEmpty() || !moved.isEmpty())) {
+            // The fields of a synthetic struct cannot be restored one by one.
+            report(
+                    holder,
+                    "layout",
+                    layout(before),
+                    layout(LockedField.within(now, around)),
+                    holder.anchor(),
+                    advice.replace(holder));
+            return now;
+        }
         gone.forEach(field -> reportGone(field, struct, around));
+        List<LockedField> updated = new ArrayList<>(now);
         for (FieldPair pair : pairs) {
             if (pair.locked() == null) {
                 reportNew(pair, around);
             } else {
-                compare(
-                        pair,
-                        now.get(struct.fields().indexOf(pair.declaration())).fields(),
-                        around);
+                int index = struct.fields().indexOf(pair.declaration());
+                boolean retired = scope.retired() || struct.retired().contains(pair.declaration());
+                updated.set(index, compare(new FieldSite(pair, scope, retired), now.get(index)));
             }
         }
-        for (FieldPair pair : FieldOrder.moved(pairs, before)) {
+        for (FieldPair pair : moved) {
             String name = pair.declaration().component();
             diagnostics.report(pair.declaration().anchor(), LockProblem.LOCK_FIELD_MOVED, name, message);
         }
+        return updated;
     }
 
     private void reportGone(LockedField field, StructDeclaration struct, Versions around) {
@@ -77,17 +97,53 @@ final class StructLockCheck {
         }
     }
 
-    /** Compares one field; {@code members} has one entry per component of its struct, locked or not. */
-    private void compare(FieldPair pair, List<LockedField> members, Versions around) {
-        FieldDeclaration field = pair.declaration();
-        LockedField locked = pair.locked();
-        LockedField now = pair.now();
-        if (!now.type().equals(locked.type())) {
-            report(field, "type", locked.type(), now.type(), field.anchor(), advice.replace(locked, around));
-            return;
+    /** Compares one field, and returns what to lock; {@code whole} has all versions and members, locked or not. */
+    private LockedField compare(FieldSite site, LockedField whole) {
+        LockedField locked = site.pair().locked();
+        if (!whole.type().equals(locked.type())) {
+            report(site, "type", locked.type(), whole.type(), site.anchor(), advice.replace(site));
+            return whole;
         }
+        // A changed meaning often changes the default or the members too, which would only repeat the error.
+        if (!compareMeaning(site)) {
+            return whole;
+        }
+        compareAttributes(site);
+        StructDeclaration struct = site.pair().declaration().struct();
+        return whole.with(
+                site.retired() && locked.meaning().kind() != Meaning.Kind.PLAIN
+                        ? locked.meaning()
+                        : locked.meaning()
+                                .updatedTo(whole.meaning(), site.versions().highest()),
+                struct == null ? List.of() : check(locked.fields(), whole.fields(), struct, site.members()));
+    }
+
+    /** Reports a changed unit, absent value or code, and returns whether released values keep their meaning. */
+    private boolean compareMeaning(FieldSite site) {
+        LockedMeaning locked = site.pair().locked().meaning();
+        LockedMeaning now = site.pair().now().meaning();
+        if (locked.kind() != now.kind() && locked.kind() != Meaning.Kind.PLAIN && now.kind() != Meaning.Kind.PLAIN) {
+            String before = LockedMeaning.keyword(locked.kind());
+            report(site, "meaning", before, LockedMeaning.keyword(now.kind()), site.anchor(), advice.replace(site));
+            return false;
+        }
+        boolean isPlain = now.kind() == Meaning.Kind.PLAIN && now.absent().isEmpty();
+        if (!isPlain && !locked.absent().isEmpty() && !locked.absent().equals(now.absent())) {
+            String absent = now.absent().isEmpty() ? "none" : now.absent();
+            report(site, "absent value", locked.absent(), absent, site.anchor(), advice.replace(site));
+            return false;
+        }
+        // A retired field is never read or written, so it must not freeze an enum that other fields use.
+        return site.retired() || locked.kind() != now.kind() || new CodeLockCheck(advice, diagnostics).check(site);
+    }
+
+    private void compareAttributes(FieldSite site) {
+        FieldDeclaration field = site.pair().declaration();
+        LockedField locked = site.pair().locked();
+        LockedField now = site.pair().now();
+        Versions around = site.scope().versions();
         report(
-                field,
+                site,
                 "range",
                 locked.versions(),
                 now.versions(),
@@ -97,10 +153,10 @@ final class StructLockCheck {
             SourceAnchor anchor = locked.tag() != now.tag()
                     ? field.tag().anchor()
                     : field.tagged().anchor();
-            report(field, "tag", tag(locked), tag(now), anchor, "a new tagged field takes the next unused tag");
+            report(site, "tag", tag(locked), tag(now), anchor, "a new tagged field takes the next unused tag");
         }
         report(
-                field,
+                site,
                 "nullable range",
                 locked.nullable(),
                 now.nullable(),
@@ -110,26 +166,36 @@ final class StructLockCheck {
         if (flexible.intersects(around)) {
             String inherited = "the range of the message";
             report(
-                    field,
+                    site,
                     "flexible override",
                     Objects.requireNonNullElse(locked.flexible(), inherited),
                     Objects.requireNonNullElse(now.flexible(), inherited),
                     field.flexible().anchor(),
-                    advice.replace(locked, around));
+                    advice.replace(site));
         }
-        SourceAnchor defaultAnchor = field.defaultValue().anchor();
-        report(field, "default", standard(locked), standard(now), defaultAnchor, advice.replace(locked, around));
-        if (field.struct() != null) {
-            check(locked.fields(), members, field.struct(), around.intersect(locked.versions()));
+        // An Optional cannot declare the default of the nullable field that it replaces.
+        if (site.usesDefault() || !site.pair().isNullableOptional()) {
+            SourceAnchor anchor = field.defaultValue().anchor();
+            report(site, "default", standard(locked), standard(now), anchor, advice.replace(site));
         }
     }
 
-    private void report(
-            FieldDeclaration field, String what, Object locked, Object now, SourceAnchor anchor, String remedy) {
+    private void report(FieldSite site, String what, Object locked, Object now, SourceAnchor anchor, String remedy) {
         if (!locked.equals(now)) {
             diagnostics.report(
-                    anchor, LockProblem.LOCK_FIELD_CHANGED, what, field.component(), locked, message, now, remedy);
+                    site.isSynthetic() ? site.anchor() : anchor,
+                    LockProblem.LOCK_FIELD_CHANGED,
+                    what,
+                    site.label(),
+                    locked,
+                    message,
+                    now,
+                    site.isSynthetic() ? advice.replace(site) : remedy);
         }
+    }
+
+    private static String layout(List<LockedField> fields) {
+        return fields.stream().map(LockText::line).collect(Collectors.joining(", ", "{", "}"));
     }
 
     private static String tag(LockedField field) {

@@ -71,7 +71,7 @@ public final class WireLock {
         LockedMessage now = LockedLayouts.of(message);
         LockedMessage before = updated.get(now.record());
         if (before != null) {
-            LockCheck.check(before, now, declaration, diagnostics);
+            now = LockCheck.check(before, now, declaration, diagnostics);
         }
         int highest = Math.max(highestStable, highestLocked(message));
         Versions versions = highest < 0 ? Versions.NONE : now.versions().intersect(Versions.range(0, highest));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
@@ -44,22 +45,56 @@ class LocksTest {
             }
             """));
 
+    private static final String TYPED = """
+            package gates;
+
+            import dev.wirecord.annotation.*;
+            import java.time.*;
+            import java.util.*;
+
+            @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+            public record Visit(
+                    State state,
+                    @KafkaField(absent = "-1") Optional<Instant> left,
+                    Map<State, Duration> times,
+                    Pass pass) {
+                enum State { @KafkaCode(-1) LOST, @KafkaCode(0) $OPEN, @KafkaCode(1) SHUT, @KafkaUnknown OTHER }
+
+                sealed interface Pass {
+                    @KafkaCode(0) record Day(LocalDate day) implements Pass {}
+                    @KafkaCode(1) record Week(LocalDate day) implements Pass {}
+                }
+            }
+            """;
+
     @TempDir
     private Path folder;
 
     @Test
     void aChangedLockIsRefusedOrMadeWholeAgain() throws Exception {
+        check(MESSAGES, LocksTest::content);
+    }
+
+    @Test
+    void changedCodesAndUnitsAreRejectedOrRestored() throws Exception {
+        // The fallback range records past releases, so the source cannot restore it.
+        check(
+                List.of(JavaFileObjects.forSourceString("gates.Visit", TYPED)),
+                lock -> content(lock).replaceAll(" fallback \\S+", ""));
+    }
+
+    private void check(List<JavaFileObject> messages, UnaryOperator<String> content) throws Exception {
         Path lock = folder.resolve("wire.lock");
-        compile(lock);
+        compile(messages, lock);
         String whole = Files.readString(lock);
         Cases.check(25, each -> {
             String changed = ChangedText.of(whole, each.random());
             each.input("the lock", changed);
             byte[] bytes = changed.getBytes(StandardCharsets.UTF_8);
             Files.write(lock, bytes);
-            List<String> errors = compile(lock);
+            List<String> errors = compile(messages, lock);
             if (errors.isEmpty()) {
-                assertEquals(content(whole), content(Files.readString(lock)));
+                assertEquals(content.apply(whole), content.apply(Files.readString(lock)));
             } else {
                 assertEquals(
                         List.of(),
@@ -79,8 +114,8 @@ class LocksTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static List<String> compile(Path lock) {
-        Compilation compilation = Compilations.compile(MESSAGES, "-proc:only", "-Awirecord.lock=" + lock);
+    private static List<String> compile(List<JavaFileObject> messages, Path lock) {
+        Compilation compilation = Compilations.compile(messages, "-proc:only", "-Awirecord.lock=" + lock);
         return compilation.diagnostics().stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
                 .map(each -> each.getMessage(Locale.ROOT))

@@ -1,0 +1,25 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.schema.Versions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One occurrence of a struct in a locked message.
+ *
+ * @param path the message and the fields that lead to the struct, as the lock names them
+ * @param versions the locked versions in which it occurs
+ * @param retired whether it is inside a retired field
+ * @param omittable whether it can be omitted on the wire, so that the defaults of its fields replace it
+ * @param holder for a synthetic struct, the field that contains it
+ */
+record StructScope(
+        String path,
+        Versions versions,
+        boolean retired,
+        boolean omittable,
+        @Nullable FieldSite holder) {
+
+    static StructScope of(LockedMessage message) {
+        return new StructScope(message.record(), message.versions(), false, false, null);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A field's Java type may change as long as its bytes keep their meaning. */
+class LockedTypesTest extends OrderFixture {
+
+    private static final String TYPES = """
+            enum Status { #0 NEW, @KafkaUnknown OTHER }
+            enum Size { #1 SMALL }
+            sealed interface Pay { #0 record Cash() implements Pay {} }
+            @KafkaValue record Sku(String text) {}
+            record Count(String value, int times) {}
+            """;
+
+    private static JavaFileObject with(String components) {
+        return order("0", components, TYPES);
+    }
+
+    @Test
+    void recordsCodesUnitsAndAbsentValues() throws IOException {
+        release(with("""
+                Status a, KafkaError b, @(absent = "-1") Optional<Instant> c, List<Duration> d,
+                Map<Status, LocalDate> e, Pay f, @(absent = "NaN") OptionalDouble g,
+                @(absent = "AAAAAAAAAAAAAAAAAAAAAA") Optional<UUID> h
+                """));
+        assertLockContains("""
+                shop.Order: data, versions 0, flexible 0+
+                  A int8 0+ as enum fallback 0+
+                    0 = NEW
+                  B int16 0+ as error-code
+                  C int64 0+ as epoch-millis absent -1 default -1
+                  D []int64 0+ as duration-millis
+                  E []struct 0+
+                    Key int8 0+ as enum
+                      0 = NEW
+                    Value int32 0+ as epoch-days
+                  F struct 0+ as sealed
+                    0 = Cash
+                    Cash struct 0+ tag 0 nullable 0+ default null
+                  G float64 0+ absent NaN default NaN
+                  H uuid 0+ absent 00000000-0000-0000-0000-000000000000
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Renamed"})
+    void plainFieldsBecomeJavaTypes(String suffix) throws IOException {
+        release(with("""
+                byte a, short b, long c, String d, @(nullable = "0+") String e, @(defaultValue = "-1") int f,
+                List<Count> g, @(tag = 0, nullable = "0+", defaultValue = "null") String h
+                """));
+        JavaFileObject typed = with("""
+                Status a~, KafkaError b~, Instant c~, Sku d~, Optional<String> e~, @(absent = "-1") OptionalInt f~,
+                Map<String, Integer> g~, @(tag = 0) Optional<String> h~
+                """.replace("~", suffix));
+        assertRejected("[LockOutOfDate]", clean("-Awirecord.lock.mode=check"), typed);
+        release(typed);
+    }
+
+    @Test
+    void optionalCannotChangeADefaultThatIsOmittedOnTheWire() throws IOException {
+        String plain = "record Note(@(nullable = \"0+\") String text) {}";
+        release(order("0", "@(tag = 0) Note a, @(tag = 1, nullable = \"0+\") String b", plain));
+        JavaFileObject changed =
+                order("0", "@(tag = 0) Note a, @(tag = 1) Optional<String> b", "record Note(Optional<String> text) {}");
+        assertRejected("The default of text", clean(), changed);
+        assertRejected("The default of b", clean(), changed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Instant | long | Duration | meaning of c is locked as epoch-millis",
+                "Optional<Instant> | OptionalLong | Optional<Duration> | meaning of the value of c",
+                "Status | byte | Size | Code 0 (NEW) of c is locked",
+                "@(absent = \"-1\") OptionalInt | @(defaultValue = \"-1\") int | @(absent = \"0\") OptionalInt | absent value of c is locked as -1",
+                "@(absent = \"0\") Optional<Size> | byte | Size | absent value of c is locked as 0",
+            })
+    void meaningCannotChangeEvenByWayOfThePlainType(String typed, String plain, String other, String error)
+            throws IOException {
+        release(with(typed + " c"));
+        assertRejected(error, clean(), with(other + " c"));
+        release(with(plain + " renamed"));
+        release(order("0-1", plain + " c", TYPES));
+        assertRejected(error, clean(), order("0-1", other + " c", TYPES));
+        release(order("0-1", typed + " c", TYPES));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Map<String, Integer> | Map<Long, Integer> | type of the key of a",
+                "Map<String, String> | Map<String, Optional<String>> | nullable range of the value of a",
+                "Map<String, OptionalInt> | Map<String, OptionalLong> | type of the value of the value of a",
+                "List<Count> | Map<Long, Long> | layout of a",
+                "Count | BigDecimal | layout of a",
+            })
+    void syntheticStructsAreReplacedAsAWhole(String before, String after, String error) throws IOException {
+        release(with(before + " a"));
+        String log = clean().compile(with(after + " a"));
+        assertTrue(log.contains(error) && log.contains("1 error"), log);
+        assertTrue(log.contains("end it with `versions = \"0\"` and add another with `versions = \"1+\"`"), log);
+        release(order("0-1", "@(versions = \"0\") " + before + " a, @(versions = \"1+\") " + after + " b", TYPES));
+    }
+
+    @Test
+    void adviceForFieldsWithoutADefaultCompiles() throws IOException {
+        release(with("Pay a, Size b"));
+        assertRejected("every version needs it", clean(), with("Size b"));
+        assertRejected("keep it and add an Optional field with `versions = \"1+\"`", clean(), with("int a, Size b"));
+        assertRejected("an Optional with `absent = \"0\"` and `versions = \"0\"`", clean(), with("Pay a"));
+        release(order(
+                "0-1",
+                "Pay a, @(absent = \"0\", versions = \"0\") Optional<Size> b, @(versions = \"1+\") OptionalInt c",
+                TYPES));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "as enum, as weeks, LockUnreadable] Line 5",
+        "as enum, as error-code, LockUnreadable] Line 6",
+        "1 =, 2147483648 =, LockUnreadable] Line 6",
+        "' 1 =', 1 =, LockUnreadable] Line 6",
+        "SMALL, 'SMALL\n    1 = TINY', Line 7 of wire.lock locks code 1 a second time",
+    })
+    void reportsDamagedLines(String from, String to, String error) throws IOException {
+        assertCompiles(clean(), with("Size a"));
+        editLock(from, to);
+        assertRejected(error, clean(), with("Size a"));
+    }
+}

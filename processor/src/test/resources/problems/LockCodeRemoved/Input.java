@@ -1,0 +1,13 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    enum Status { @KafkaCode(0) NEW }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Order(
+            Status status) {}
+            //     ^ [LockCodeRemoved] Code 1 (PAID) of status is locked, but was removed. Restore it with `@KafkaCode(1)`, because peers and stored data may still use it.
+}
