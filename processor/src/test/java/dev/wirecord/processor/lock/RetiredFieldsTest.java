@@ -1,0 +1,86 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.util.HexFormat;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A retired tag stays locked, and data that was stored with it stays readable. */
+class RetiredFieldsTest extends OrderFixture {
+
+    private static final String DISCOUNT = "@(tag = 0) int discount";
+    private static final String TIP = "@(tag = 1) int tip";
+
+    @BeforeEach
+    void releaseBothTags() throws IOException {
+        release(order("0", DISCOUNT + ", " + TIP, ""));
+    }
+
+    private static JavaFileObject retiring(String live, String retired) {
+        return order("0", live, "@KafkaRetired record Retired(" + retired + ") {}");
+    }
+
+    /** Decodes a discount of 50 and a tip of 2. */
+    private String readStored(JavaFileObject order) throws Exception {
+        Workspace workspace = clean();
+        assertCompiles(workspace, order);
+        ClassLoader loader = workspace.classLoader();
+        return CodecRegistry.load(loader)
+                .codec(loader.loadClass("shop.Order"))
+                .at(0)
+                .decode(HexFormat.of().parseHex("02" + "000400000032" + "010400000002"))
+                .toString();
+    }
+
+    @Test
+    void adviceForATagGapKeepsStoredData() throws Exception {
+        assertRejected("@KafkaRetired record Retired(@KafkaField(tag = 0) ...)", clean(), order("0", TIP, ""));
+        assertEquals("Order[tip=2]", readStored(retiring(TIP, DISCOUNT)));
+    }
+
+    @Test
+    void adviceForADeletedLastTagKeepsStoredData() throws Exception {
+        assertRejected("unchanged into a nested `@KafkaRetired", clean(), order("0", DISCOUNT, ""));
+        assertEquals("Order[discount=50]", readStored(retiring(DISCOUNT, TIP)));
+    }
+
+    @Test
+    void retiredFieldCannotBeChangedOrDeleted() throws IOException {
+        release(retiring(DISCOUNT, TIP));
+        assertRejected(
+                "The type of Retired.tip is locked as int32", clean(), retiring(DISCOUNT, "@(tag = 1) long tip"));
+        assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT, ""));
+    }
+
+    @Test
+    void retiringDoesNotHideARenumberedTag() throws IOException {
+        assertRejected("The tag of tip", clean(), retiring("@(tag = 0) int tip", "@(tag = 1) int old"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"tag = 2, name = \"NewTip\" | tag = 1", "tag = 2 | tag = 1, name = \"OldTip\""})
+    void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
+        release(retiring(DISCOUNT, TIP));
+        assertRejected("Write another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
+        assertEquals(
+                "Order[discount=50, tip=0]",
+                readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip")));
+    }
+
+    @Test
+    void retiredFieldKeepsItsCodesWithoutFreezingTheEnum() throws IOException {
+        String live = DISCOUNT + ", " + TIP;
+        release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"));
+        release(order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"));
+        assertRejected("[LockCodeNew]", clean(), order("0", live + ", @(tag = 2) S s", "enum S { #0 A, #1 B }"));
+    }
+}
