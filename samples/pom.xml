@@ -32,6 +32,12 @@
       <artifactId>wirecord-processor</artifactId>
       <type>pom</type>
     </dependency>
+    <!-- Compiles the types and defaults that the manual lists. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Starts the broker. -->
     <dependency>
       <groupId>dev.wirecord</groupId>

@@ -1,0 +1,76 @@
+package dev.wirecord.samples.manual;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.processor.CodecProcessor;
+import dev.wirecord.schema.FieldSchema;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/**
+ * A message compiled from components that the manual shows.
+ *
+ * @param directory the compiler's output directory
+ * @param diagnostics the kind and id of each diagnostic, such as {@code ERROR UnsupportedType}
+ */
+record CompiledMessage(Path directory, List<String> diagnostics) {
+
+    private static final String HEADER = """
+            package dev.wirecord.samples.manual;
+
+            import static dev.wirecord.annotation.WireType.*;
+            import dev.wirecord.annotation.*;
+            import dev.wirecord.conversation.KafkaError;
+            import dev.wirecord.record.Records;
+            import dev.wirecord.samples.manual.TypesPageTest.*;
+            import java.math.*;
+            import java.nio.*;
+            import java.time.*;
+            import java.util.*;
+
+            @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+            """;
+
+    static CompiledMessage of(Path parent, String... components) throws IOException {
+        Path directory = Files.createTempDirectory(parent, "message");
+        Path source = Files.writeString(
+                directory.resolve("Example.java"),
+                HEADER + "public record Example(" + String.join(",\n", components) + ") {}");
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        DiagnosticCollector<JavaFileObject> reported = new DiagnosticCollector<>();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+            JavaCompiler.CompilationTask task = compiler.getTask(
+                    null, files, reported, List.of("-d", directory.toString()), null, files.getJavaFileObjects(source));
+            task.setProcessors(List.of(new CodecProcessor()));
+            task.call();
+        }
+        return new CompiledMessage(
+                directory,
+                reported.getDiagnostics().stream()
+                        .map(each -> each.getKind() + " "
+                                + each.getMessage(Locale.ROOT).replaceFirst("(?s)^\\[(\\w+)].*", "$1"))
+                        .toList());
+    }
+
+    List<FieldSchema> fields() throws IOException, ReflectiveOperationException {
+        assertEquals(List.of(), diagnostics);
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
+            Class<?> codec = loader.loadClass(getClass().getPackageName() + ".ExampleCodec");
+            return ((MessageCodec<?>) codec.getField("INSTANCE").get(null))
+                    .schema()
+                    .fields();
+        }
+    }
+}

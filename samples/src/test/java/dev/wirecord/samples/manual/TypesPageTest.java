@@ -1,0 +1,225 @@
+package dev.wirecord.samples.manual;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.annotation.KafkaValue;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.type.TaggedFields;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of types.md and compares their code and output with the page. */
+class TypesPageTest {
+
+    private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
+
+    // tag::manual[]
+    public enum Status {
+        @KafkaCode(0)
+        NEW,
+        @KafkaCode(1)
+        PAID,
+        @KafkaUnknown
+        UNKNOWN
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Result(Status status, KafkaError error) {}
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaValue
+    public record Sku(String value) {
+        public Sku {
+            if (value.isEmpty()) {
+                throw new IllegalArgumentException("sku must not be empty");
+            }
+        }
+    }
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Price(BigDecimal amount) {}
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Replica(
+            Optional<String> rack,
+            OptionalInt lag,
+            @KafkaField(absent = "-1") OptionalInt epoch) {}
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Cart(Map<Sku, Short> items) {}
+    // end::manual[]
+
+    // tag::manual[]
+    sealed interface Payment {
+        @KafkaCode(0)
+        record Card(String token) implements Payment {}
+
+        @KafkaCode(1)
+        record Cash() implements Payment {}
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements Payment {}
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+    record Bill(
+            Payment payment, @KafkaField(versions = "1+") Optional<Payment> refund) {}
+    // end::manual[]
+
+    // tag::manual[]
+    static final class Uris {
+        static String toWire(URI uri) {
+            return uri.toString();
+        }
+
+        static URI fromWire(String text) throws URISyntaxException {
+            return new URI(text);
+        }
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Links(@KafkaField(adapter = Uris.class) List<URI> targets) {}
+    // end::manual[]
+
+    private final Page page = Page.read("types.md");
+    private final CodecRegistry registry = CodecRegistry.of(
+            TypesPageTest_ResultCodec.INSTANCE,
+            TypesPageTest_PriceCodec.INSTANCE,
+            TypesPageTest_ReplicaCodec.INSTANCE,
+            TypesPageTest_CartCodec.INSTANCE,
+            TypesPageTest_BillCodec.INSTANCE,
+            TypesPageTest_LinksCodec.INSTANCE);
+
+    @Test
+    void examplesPrintWhatThePageShows() {
+        StringWriter printed = new StringWriter();
+        examples(new PrintWriter(printed));
+
+        assertEquals(
+                String.join("", page.blocks("text")).lines().toList(),
+                printed.toString().lines().toList());
+    }
+
+    @Test
+    void pageShowsTheExamples() throws IOException {
+        String source =
+                Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+
+        assertEquals(
+                normalized(Page.matches("(?s)// tag::manual\\[]\n(.*?)// end::manual", source)),
+                normalized(page.blocks("java")));
+    }
+
+    @Test
+    void adapterAppliesToListElements() {
+        Links links = new Links(List.of(URI.create("a")));
+
+        assertEquals("00 00 00 01 00 01 61", encode(links));
+        assertEquals(links, decode(Links.class, encode(links)));
+    }
+
+    @Test
+    void unsupportedTypesDoNotCompile(@TempDir Path directory) throws IOException {
+        for (List<String> row : page.section("Unsupported types").rows()) {
+            for (String type : Page.code(row.get(0))) {
+                assertEquals(
+                        List.of("ERROR " + (type.equals("DayOfWeek") ? "EnumWithoutCodes" : "UnsupportedType")),
+                        CompiledMessage.of(directory, type + " field").diagnostics(),
+                        type);
+            }
+        }
+    }
+
+    @Test
+    void taggedSealedFieldMustBeOptionalOrNullByDefault(@TempDir Path directory) throws IOException {
+        CompiledMessage message = CompiledMessage.of(
+                directory,
+                "@KafkaField(tag = 0) Optional<Payment> optional",
+                "@KafkaField(tag = 1, nullable = \"0+\", defaultValue = \"null\") Payment nullable",
+                "Map<Sku, Optional<Payment>> values");
+
+        assertEquals(List.of(), message.diagnostics());
+        assertEquals(
+                List.of("ERROR DefaultMissing"),
+                CompiledMessage.of(directory, "@KafkaField(tag = 0) Payment plain")
+                        .diagnostics());
+    }
+
+    private void examples(PrintWriter out) {
+        // tag::manual[]
+        out.println(encode(new Result(Status.PAID, KafkaError.INVALID_REQUEST)));
+        out.println(decode(Result.class, "09 70 00"));
+        // end::manual[]
+
+        // tag::manual[]
+        out.println(encode(new Price(new BigDecimal("19.99"))));
+        out.println(encode(new Price(new BigDecimal("0.00"))));
+        // end::manual[]
+
+        // tag::manual[]
+        out.println(encode(new Replica(Optional.of("a"), OptionalInt.of(7), OptionalInt.of(5))));
+        out.println(encode(new Replica(Optional.empty(), OptionalInt.empty(), OptionalInt.empty())));
+        // end::manual[]
+
+        // tag::manual[]
+        out.println(encode(new Cart(Map.of(new Sku("b"), (short) 2, new Sku("a"), (short) 1))));
+        // end::manual[]
+
+        // tag::manual[]
+        out.println(encode(new Bill(new Payment.Cash(), Optional.empty())));
+        out.println(encode(decode(Bill.class, "01 05 02 01 00 00"))); // unknown case 5
+        // end::manual[]
+
+        // tag::manual[]
+        try {
+            decode(Cart.class, "00 00 00 01 00 00 00 02");
+        } catch (MalformedMessageException e) {
+            out.println(e.fieldPath().orElseThrow());
+            out.println(e.getCause());
+        }
+        // end::manual[]
+    }
+
+    @SuppressWarnings("unchecked") // records are final, so the runtime class is T
+    private <T extends Record> String encode(T message) {
+        return HEX.formatHex(registry.codec((Class<T>) message.getClass()).at(0).encode(message));
+    }
+
+    private <T> T decode(Class<T> type, String hex) {
+        return registry.codec(type).at(0).decode(HEX.parseHex(hex));
+    }
+
+    private static List<String> normalized(List<String> examples) {
+        return examples.stream()
+                .map(code -> code.replaceAll("\\s", ""))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.wirecord.samples.manual;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.VersionedCodec;
+import dev.wirecord.error.UnsupportedVersionException;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** Checks what wire.md states about defaults and errors. */
+class WirePageTest {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Reading(
+            @KafkaField(tag = 0, defaultValue = "NaN") double value,
+            @KafkaField(tag = 1) double offset) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Order(
+            byte quantity,
+            @KafkaField(versions = "1+", nullable = "1+") String note,
+
+            @KafkaField(versions = "1+", nullable = "1+", defaultValue = "null")
+            String coupon) {
+        Order {
+            if (quantity < 0) {
+                throw new IllegalArgumentException("quantity must not be negative");
+            }
+        }
+    }
+
+    private final VersionedCodec<Order> orders = WirePageTest_OrderCodec.INSTANCE.at(0);
+
+    @Test
+    void taggedNanIsWrittenAndNegativeZeroIsOmitted() {
+        VersionedCodec<Reading> codec = WirePageTest_ReadingCodec.INSTANCE.at(0);
+        byte[] bytes = codec.encode(new Reading(Double.NaN, -0.0));
+
+        assertEquals("01" + "0008" + "7ff8000000000000", HexFormat.of().formatHex(bytes));
+        assertEquals(new Reading(Double.NaN, 0.0), codec.decode(bytes));
+    }
+
+    @Test
+    void olderVersionAcceptsNullOnlyIfItIsTheDefault() {
+        assertArrayEquals(new byte[] {1}, orders.encode(new Order((byte) 1, "", null)));
+        String error = assertThrows(
+                        UnsupportedVersionException.class, () -> orders.encode(new Order((byte) 1, null, null)))
+                .getMessage();
+        assertTrue(error.contains("note must be its default, \"\""), error);
+    }
+
+    @Test
+    void constructorExceptionHasTheDocumentedContext() {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> orders.decode(new byte[] {-1}));
+        String context = error.getSuppressed()[0].getMessage();
+
+        assertTrue(Page.code(Page.read("wire.md").section("Errors").text()).contains(context), context);
+    }
+}
