@@ -94,10 +94,10 @@
 
   <profiles>
     <profile>
-      <!-- Runs a sample: the inventory's, or the one that -Dexec.mainClass names. -->
+      <!-- Runs a sample: the README's, or the one that -Dexec.mainClass names. -->
       <id>sample</id>
       <properties>
-        <exec.mainClass>dev.wirecord.samples.inventory.InventorySample</exec.mainClass>
+        <exec.mainClass>dev.wirecord.samples.orders.OrderSample</exec.mainClass>
       </properties>
       <build>
         <plugins>

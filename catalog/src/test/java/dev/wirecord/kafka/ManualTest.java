@@ -37,6 +37,9 @@ class ManualTest {
 
     private static final Path TESTS = Path.of("src", "test", "java", "dev", "wirecord", "kafka");
 
+    private static final Path HEARTBEAT =
+            Path.of("../src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
+
     private final CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
     private final Frames frames = new Frames(registry);
 
@@ -130,10 +133,11 @@ class ManualTest {
 
     /** The manual may break lines elsewhere. */
     @ParameterizedTest
-    @CsvSource({"kafka.md, 2", "wire.md, 4"})
+    @CsvSource({"kafka.md, 3", "wire.md, 4"})
     void everyProgramOfAPageIsInATest(String page, int count) throws IOException {
         String tests = withoutSpaces(Files.readString(TESTS.resolve("ManualTest.java"))
-                + Files.readString(TESTS.resolve("ChangedPartsTest.java")));
+                + Files.readString(TESTS.resolve("ChangedPartsTest.java"))
+                + Files.readString(HEARTBEAT));
         List<String> programs = Pattern.compile("(?s)```java\n(.*?)```")
                 .matcher(Files.readString(Path.of("..", "src", "site", page)))
                 .results()

@@ -68,8 +68,8 @@ class ProxyCommandTest {
     }
 
     @Test
-    void itPrintsWhatTheReadmeShows() throws IOException {
-        List<String> shown = Files.readAllLines(Path.of("..", "README.md")).stream()
+    void itPrintsWhatTheManualShows() throws IOException {
+        List<String> shown = Files.readAllLines(Path.of("..", "src", "site", "command.md")).stream()
                 .dropWhile(line -> !line.startsWith("$ wirecord proxy"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("```"))

@@ -1,2 +1,2 @@
-/** The example of the README: one message, encoded and decoded. */
+/** The example of messages.md: one message, encoded and decoded. */
 package dev.wirecord.samples.greeting;

@@ -1,7 +1,9 @@
 package dev.wirecord.samples.greeting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.samples.orders.OrderSample;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,33 @@ class ReadmeTest {
 
     private static final Path README = Path.of("..", "README.md");
     private static final Path MESSAGES = Path.of("..", "src", "site", "messages.md");
+    private static final Path CATALOG = Path.of("..", "src", "site", "kafka.md");
+    private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
+
+    @Test
+    void readmeShowsTheOrderSample() throws IOException {
+        assertEquals(
+                withoutSpaces(
+                        region(ORDERS.resolve("PlaceOrderRequest.java")) + region(ORDERS.resolve("OrderSample.java"))),
+                withoutSpaces(String.join("", blocks("java", README))));
+    }
+
+    @Test
+    void readmeShowsTheOutputOfItsFirstCommand() throws IOException {
+        String expected = "02" + "04746561" + "00000002" + "00" // one entry: "tea", 2, no tagged fields
+                + "01" // EXPRESS
+                + "0567696674" // "gift"
+                + "01" + "0008" + "0000000000007530" // one tagged field: tag 0, 8 bytes, 30,000 ms
+                + "\nPlaceOrderRequest[items={tea=2}, shipping=EXPRESS, note=Optional[gift], timeout=PT30S]\n";
+
+        assertEquals(expected, outputOf(OrderSample::main));
+        assertEquals(List.of(expected), blocks("text", README));
+        assertTrue(Files.readString(Path.of("pom.xml")).contains("<exec.mainClass>" + OrderSample.class.getName()));
+    }
+
+    private static String withoutSpaces(String code) {
+        return code.replaceAll("\\s", "");
+    }
 
     @Test
     void codeIsThatOfTheSampleAndOfATest() throws IOException {
@@ -37,30 +67,32 @@ class ReadmeTest {
     @Test
     void codeIsThatOfTheNewcomerProject() throws IOException {
         String program = region(NEWCOMER.resolve("src/main/java/org/example/Heartbeat.java"));
-        assertEquals(List.of(program.replaceAll("(?m)^ {8}", "")), blocks("java", README));
+        assertEquals(
+                program.replaceAll("(?m)^ {8}", ""), blocks("java", CATALOG).get(0));
     }
 
     private static String region(Path source) throws IOException {
         String text = Files.readString(source);
-        int begin = text.indexOf('\n', text.indexOf("// tag::readme[]")) + 1;
-        return text.substring(begin, text.lastIndexOf('\n', text.indexOf("// end::readme[]")) + 1);
+        int begin = text.indexOf('\n', text.indexOf("// tag::")) + 1;
+        return text.substring(begin, text.lastIndexOf('\n', text.indexOf("// end::")) + 1);
     }
 
     @Test
     void outputIsThatOfTheSample() throws IOException {
-        assertEquals(OUTPUT, outputOfTheSample());
+        assertEquals(OUTPUT, outputOf(Greeting::main));
         assertEquals(List.of(OUTPUT), blocks("text", MESSAGES));
     }
 
     @Test
     void outputIsThatOfTheNewcomerProject() throws IOException {
-        assertEquals(List.of(Files.readString(NEWCOMER.resolve("expected.txt"))), blocks("text", README));
+        assertEquals(List.of(Files.readString(NEWCOMER.resolve("expected.txt"))), blocks("text", CATALOG));
     }
 
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
-        assertEquals(List.of(build), versions(Files.readString(README)));
+        assertEquals(List.of(build), versions(Files.readString(CATALOG)));
+        assertTrue(Files.readString(README).contains("The version is " + build + "."));
         assertEquals(List.of(build, build, build), versions(Files.readString(MESSAGES)));
     }
 
@@ -80,12 +112,12 @@ class ReadmeTest {
                 .toList();
     }
 
-    private static String outputOfTheSample() {
+    private static String outputOf(Consumer<String[]> main) {
         PrintStream before = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
-            Greeting.main(new String[0]);
+            main.accept(new String[0]);
         } finally {
             System.setOut(before);
         }
