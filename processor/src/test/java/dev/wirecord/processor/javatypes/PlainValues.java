@@ -1,0 +1,203 @@
+package dev.wirecord.processor.javatypes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.processor.fixture.Values;
+import dev.wirecord.type.TaggedFields;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Period;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Maps Java values to the records that are imported from their schema. It shares no code with the conversions. */
+final class PlainValues {
+
+    private static final Map<String, Number> ENUM_CODES = Map.of(
+            "NEW",
+            (byte) 0,
+            "PAID",
+            (byte) 1,
+            "VOID",
+            (byte) -128,
+            "SMALL",
+            (short) 1,
+            "LARGE",
+            (short) 300,
+            "WEST",
+            0,
+            "EAST",
+            70_000);
+
+    private final String absent;
+    private boolean hasReservedValue;
+
+    PlainValues(String absent) {
+        this.absent = absent;
+    }
+
+    /** Returns whether a present optional had the value that is reserved for empty. */
+    boolean hasReservedValue() {
+        return hasReservedValue;
+    }
+
+    Object map(Object value, Type plain) {
+        if (value == null) {
+            return null;
+        } else if (value instanceof Optional<?> optional) {
+            return optional(optional.orElse(null), plain);
+        } else if (value instanceof OptionalInt optional) {
+            return optional(optional.isPresent() ? optional.getAsInt() : null, plain);
+        } else if (value instanceof OptionalLong optional) {
+            return optional(optional.isPresent() ? optional.getAsLong() : null, plain);
+        } else if (value instanceof OptionalDouble optional) {
+            return optional(optional.isPresent() ? optional.getAsDouble() : null, plain);
+        } else if (value instanceof Map<?, ?> map) {
+            return array(map.entrySet(), plain);
+        } else if (value instanceof Collection<?> elements) {
+            return array(elements, plain);
+        } else if (value instanceof long[] numbers) {
+            return array(Arrays.stream(numbers).boxed().toList(), plain);
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return struct(plain, Map.of("key", entry.getKey(), "value", entry.getValue()));
+        } else if (value instanceof BigDecimal decimal) {
+            byte[] unscaled = decimal.signum() == 0
+                    ? new byte[0]
+                    : decimal.unscaledValue().toByteArray();
+            return struct(plain, Map.of("scale", decimal.scale(), "unscaled", unscaled));
+        } else if (value instanceof Period period) {
+            return struct(
+                    plain, Map.of("years", period.getYears(), "months", period.getMonths(), "days", period.getDays()));
+        } else if (value instanceof Record) {
+            return record(value, plain);
+        } else if (value instanceof byte[] bytes) {
+            return ByteBuffer.wrap(bytes);
+        }
+        // The cast fails if the schema has another width.
+        return boxed(plain).cast(scalar(value));
+    }
+
+    private static Object scalar(Object value) {
+        if (value instanceof KafkaError error) {
+            return error.code();
+        } else if (value instanceof Enum<?> constant) {
+            return ENUM_CODES.get(constant.name());
+        } else if (value instanceof Instant instant) {
+            return instant.toEpochMilli();
+        } else if (value instanceof Duration duration) {
+            return duration.toMillis();
+        } else if (value instanceof LocalDate date) {
+            return (int) date.toEpochDay();
+        } else if (value instanceof Float number) {
+            return number.doubleValue();
+        } else if (value instanceof ZoneOffset offset) {
+            return offset.getTotalSeconds();
+        }
+        return value instanceof URI ? value.toString() : value;
+    }
+
+    private Object optional(Object value, Type plain) {
+        if (absent.isEmpty()) {
+            boolean isStruct = value != null && plain.getTypeName().endsWith("Value");
+            return isStruct ? struct(plain, Map.of("value", value)) : map(value, plain);
+        }
+        Object reserved = switch (plain.getTypeName()) {
+            case "boolean" -> Boolean.valueOf(absent);
+            case "byte" -> Byte.valueOf(absent);
+            case "short" -> Short.valueOf(absent);
+            case "int" -> Integer.valueOf(absent);
+            case "long" -> Long.valueOf(absent);
+            case "double" -> Double.valueOf(absent);
+            default -> UUID.fromString(absent);
+        };
+        Object wire = map(value, plain);
+        hasReservedValue |= reserved.equals(wire);
+        return wire == null ? reserved : wire;
+    }
+
+    private Object record(Object value, Type plain) {
+        if (Stream.of(value.getClass().getInterfaces())
+                .anyMatch(each -> each.getSimpleName().equals("Wrapper"))) {
+            return map(first(value), plain);
+        }
+        String name = value.getClass().getSimpleName();
+        if (plain.getTypeName().endsWith("Payment")) {
+            return struct(
+                    plain,
+                    name.equals("Unknown")
+                            ? Map.of("unknown", first(value))
+                            : Map.of(name.toLowerCase(Locale.ROOT), value));
+        }
+        // The plain Audit still has the retired field.
+        Map<String, Object> fields = new TreeMap<>(name.equals("Audit") ? Map.of("timeout", 0L) : Map.of());
+        for (RecordComponent component : value.getClass().getRecordComponents()) {
+            fields.put(component.getName(), Values.get(component, value));
+        }
+        return struct(plain, fields);
+    }
+
+    private Object struct(Type plain, Map<String, Object> fields) {
+        return Values.record(
+                (Class<?>) plain,
+                component -> component.getType() == TaggedFields.class
+                        ? fields.getOrDefault("unknown", TaggedFields.EMPTY)
+                        : map(fields.get(component.getName()), component.getGenericType()));
+    }
+
+    private Object array(Collection<?> elements, Type plain) {
+        Type element = plain instanceof Class<?> array
+                ? array.getComponentType()
+                : ((ParameterizedType) plain).getActualTypeArguments()[0];
+        Stream<Object> mapped = elements.stream().map(each -> map(each, element));
+        List<Object> list = (elements instanceof Set ? mapped.sorted(PlainValues::compare) : mapped).toList();
+        return plain instanceof Class<?> array ? Values.array(array, list) : list;
+    }
+
+    private static int compare(Object one, Object other) {
+        if (one instanceof Record) {
+            return compare(first(one), first(other));
+        }
+        return one instanceof Number
+                ? new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString()))
+                : Arrays.compareUnsigned(bytes(one), bytes(other));
+    }
+
+    private static byte[] bytes(Object key) {
+        if (key instanceof ByteBuffer buffer) {
+            byte[] bytes = new byte[buffer.remaining()];
+            buffer.duplicate().get(bytes);
+            return bytes;
+        }
+        // The text of a UUID or a boolean sorts like its bytes.
+        return key.toString().getBytes(UTF_8);
+    }
+
+    private static Object first(Object record) {
+        return Values.get(record.getClass().getRecordComponents()[0], record);
+    }
+
+    private static Class<?> boxed(Type type) {
+        return MethodType.methodType((Class<?>) type).wrap().returnType();
+    }
+}
