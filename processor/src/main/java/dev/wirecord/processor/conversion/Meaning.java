@@ -17,6 +17,10 @@ public record Meaning(Kind kind, SortedMap<Integer, String> codes, boolean hasFa
     /** The meaning of a plain value. */
     public static final Meaning NONE = of(Kind.PLAIN);
 
+    // The documentation becomes a string constant, which javac limits to 65,534 bytes.
+    private static final int MAX_CODES_BYTES = 48_000;
+    private static final int MAX_ABOUT_BYTES = 17_000;
+
     /** The kinds of value. */
     public enum Kind {
         PLAIN,
@@ -43,16 +47,36 @@ public record Meaning(Kind kind, SortedMap<Integer, String> codes, boolean hasFa
         if (about.isEmpty() || added.isEmpty()) {
             return about + added;
         }
-        return about + (about.endsWith(".") ? " " : ". ") + added;
+        String kept = prefix(about, MAX_ABOUT_BYTES);
+        return kept + (kept.endsWith(".") ? " " : ". ") + added;
+    }
+
+    /** Lists the codes in order, as many as fit. */
+    private String listCodes() {
+        String all = codes.entrySet().stream()
+                .map(code -> code.getKey() + " = " + code.getValue() + ",")
+                .collect(Collectors.joining(" "));
+        String kept = prefix(all, MAX_CODES_BYTES);
+        return kept.substring(0, Math.max(0, kept.lastIndexOf(',')));
+    }
+
+    /** Returns the longest prefix that has at most {@code limit} bytes in a class file. */
+    private static String prefix(String text, int limit) {
+        int bytes = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : 3;
+            if (bytes > limit) {
+                return text.substring(0, Character.isLowSurrogate(c) ? i - 1 : i);
+            }
+        }
+        return text;
     }
 
     private String sentence() {
         return switch (kind) {
             case PLAIN, SEALED -> "";
-            case ENUM ->
-                codes.entrySet().stream()
-                        .map(code -> code.getKey() + " = " + code.getValue())
-                        .collect(Collectors.joining(", ", "Enum codes: ", "."));
+            case ENUM -> "Enum codes: " + listCodes() + ".";
             case ERROR_CODE -> "Kafka error code.";
             case EPOCH_MILLIS -> "Milliseconds since 1970-01-01T00:00Z.";
             case MILLIS -> "Duration in milliseconds.";

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +32,22 @@ public record SealedConversion(
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        CodeBlock.Builder body = CodeBlock.builder();
-        for (Case each : cases) {
-            body.beginControlFlow("if (value instanceof $T known)", each.type())
-                    .addStatement("return $L", struct(each, CodeBlock.of("$T.EMPTY", TAGGED_FIELDS)))
-                    .endControlFlow();
-        }
+        // One constructor call for all cases: a call for each would grow quadratically, past the size limit of a
+        // method.
+        CodeBlock.Builder body = CodeBlock.builder()
+                .beginControlFlow("if ($L)", forCases("$W|| ", type -> CodeBlock.of("value instanceof $T", type)))
+                .addStatement(
+                        "return new $T($L,$W$T.EMPTY)",
+                        wireType,
+                        forCases(",$W", type -> CodeBlock.of("value instanceof $1T ? ($1T) value : null", type)),
+                        TAGGED_FIELDS)
+                .endControlFlow();
         if (fallback != null) {
             CodeBlock kept = CodeBlock.of("unknown.$N()", fallback.component());
             body.beginControlFlow("if (value instanceof $T unknown)", fallback.type())
                     .add(requireOne(CodeBlock.of("$L.size()", kept)))
-                    .addStatement("return $L", struct(fallback, kept))
+                    .addStatement(
+                            "return new $T($L,$W$L)", wireType, forCases(",$W", type -> CodeBlock.of("null")), kept)
                     .endControlFlow();
         }
         body.addStatement(
@@ -52,11 +58,8 @@ public record SealedConversion(
                 "$N($L)", scope.method(javaType.simpleName() + "ToWire", wireType, javaType, body.build()), value);
     }
 
-    private CodeBlock struct(Case set, CodeBlock unknown) {
-        CodeBlock known = cases.stream()
-                .map(each -> CodeBlock.of(each.equals(set) ? "known" : "null"))
-                .collect(CodeBlock.joining(",$W"));
-        return CodeBlock.of("new $T($L,$W$L)", wireType, known, unknown);
+    private CodeBlock forCases(String separator, Function<ClassName, CodeBlock> code) {
+        return cases.stream().map(Case::type).map(code).collect(CodeBlock.joining(separator));
     }
 
     @Override
