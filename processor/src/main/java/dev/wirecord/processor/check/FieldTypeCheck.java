@@ -60,6 +60,7 @@ final class FieldTypeCheck implements MessageCheck {
                     field.wireType().anchor(), Problem.WIRE_TYPE, type, KafkaTypes.described(field), carriers(type));
             return;
         }
+        checkUnsignedCodes(field, diagnostics);
         checkEntityType(field, diagnostics);
         if (field.mapKey().value()) {
             checkMapKey(field, topLevel, diagnostics);
@@ -69,7 +70,13 @@ final class FieldTypeCheck implements MessageCheck {
     private static void reportUnsupported(FieldDeclaration field, Diagnostics diagnostics) {
         String hint = field.type().hint();
         if (hint != null) {
-            diagnostics.report(field.anchor(), Problem.UNSUPPORTED_TYPE, KafkaTypes.named(field), hint);
+            boolean isNullableNumber =
+                    field.type().name().isBoxedPrimitive() && field.nullable().written() && hint.contains("Optional<");
+            diagnostics.report(
+                    field.anchor(),
+                    Problem.UNSUPPORTED_TYPE,
+                    KafkaTypes.named(field),
+                    hint + (isNullableNumber ? ", and remove `nullable`" : ""));
         }
     }
 
@@ -84,6 +91,20 @@ final class FieldTypeCheck implements MessageCheck {
             case RECORDS ->
                 carrier == Carrier.RECORDS || carrier == Carrier.BYTE_BUFFER || carrier == Carrier.BYTE_ARRAY;
         };
+    }
+
+    private static void checkUnsignedCodes(FieldDeclaration field, Diagnostics diagnostics) {
+        if (field.wireType().value() == WireType.UINT16) {
+            field.type().conversion().meaning().codes().keySet().stream()
+                    .filter(code -> code < 0 || code > 0xffff)
+                    .findFirst()
+                    .ifPresent(code -> diagnostics.report(
+                            field.wireType().anchor(),
+                            Problem.WIRE_TYPE,
+                            WireType.UINT16,
+                            "the enum code " + code,
+                            "codes from 0 to 65535"));
+        }
     }
 
     private static String carriers(WireType type) {

@@ -42,7 +42,10 @@ final class KafkaTypes {
     /** Whether Kafka has a null for the field's type. */
     static boolean canBeNull(FieldDeclaration field) {
         ScalarType scalar = scalar(field);
-        return !field.type().name().isPrimitive() && (isArray(field) || scalar == null || scalar.canBeNull());
+        // An adapter can turn a primitive into an optional.
+        boolean hasJavaValue =
+                !field.type().name().isPrimitive() || field.type().isOptional();
+        return hasJavaValue && (isArray(field) || scalar == null || scalar.canBeNull());
     }
 
     /** The name of the struct that the field is or has as elements. */

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.check;
 
+import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.RecordElements;
@@ -122,7 +123,7 @@ public final class ModelFactory {
                 .ignorable(field.ignorable())
                 .mapKey(field.mapKey().value())
                 .entityType(field.entityType().value())
-                .zeroCopy(type == ScalarType.BYTES && field.type().carrier() == Carrier.BYTE_BUFFER)
+                .zeroCopy(type == ScalarType.BYTES && isZeroCopy(field))
                 .about(field.about());
         if (field.flexible().value() != null) {
             schema.flexible(range(field.flexible(), owner));
@@ -132,6 +133,12 @@ public final class ModelFactory {
             schema.tagged(field.tag().value(), range(tagged, owner));
         }
         return schema.build();
+    }
+
+    private static boolean isZeroCopy(FieldDeclaration field) {
+        // Kafka's generator emits invalid code for a tagged zeroCopy field. Plain fields keep their released schema.
+        return field.type().carrier() == Carrier.BYTE_BUFFER
+                && (field.tag().value() < 0 || field.type().conversion() instanceof Plain);
     }
 
     private Versions range(Located<String> text, StructDeclaration owner) {

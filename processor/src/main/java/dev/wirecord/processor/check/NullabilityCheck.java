@@ -63,7 +63,9 @@ final class NullabilityCheck implements MessageCheck {
 
     private static String optionalAdvice(FieldDeclaration field) {
         String type = KafkaTypes.named(field);
-        String boxed = type.equals("int") ? "Integer" : Character.toUpperCase(type.charAt(0)) + type.substring(1);
+        String boxed = field.type().name().isPrimitive()
+                ? field.type().name().withoutAnnotations().box().toString().replace("java.lang.", "")
+                : type;
         boolean isSchema = !field.anchor().place().isEmpty();
         return " To make an unreleased field optional, also "
                 + (isSchema ? "wrap it in a nullable struct." : "change its type to Optional<" + boxed + ">.");

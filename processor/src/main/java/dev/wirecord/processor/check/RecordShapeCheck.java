@@ -4,6 +4,9 @@ import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -16,11 +19,29 @@ final class RecordShapeCheck implements MessageCheck {
 
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
+        StructVersions reached = new StructVersions(message);
         String home = message.body().className().packageName();
         for (StructDeclaration struct : Structs.of(message)) {
             check(struct, diagnostics);
             if (!struct.className().packageName().equals(home)) {
                 refuseProtected(struct, diagnostics);
+                if (!Objects.requireNonNull(reached.of(struct)).isNone()) {
+                    refusePackagePrivate(struct, diagnostics);
+                }
+            }
+        }
+    }
+
+    /** Reports a record that a public struct, wrapper, adapter or sealed interface of its package leads to. */
+    private static void refusePackagePrivate(StructDeclaration struct, Diagnostics diagnostics) {
+        for (Element each = struct.element(); each instanceof TypeElement; each = each.getEnclosingElement()) {
+            if (Collections.disjoint(
+                    each.getModifiers(), Set.of(Modifier.PUBLIC, Modifier.PROTECTED, Modifier.PRIVATE))) {
+                report(
+                        struct,
+                        "not public in another package",
+                        "Make " + each.getSimpleName() + " public",
+                        diagnostics);
             }
         }
     }

@@ -78,11 +78,6 @@ public sealed interface UserConversion extends Conversion permits WrapperConvers
 
     @Override
     default List<ClassName> userClasses() {
-        return Stream.concat(
-                        Stream.of(owner(), javaType())
-                                .filter(ClassName.class::isInstance)
-                                .map(ClassName.class::cast),
-                        inner().userClasses().stream())
-                .toList();
+        return Stream.concat(Stream.of(owner()), inner().userClasses().stream()).toList();
     }
 }

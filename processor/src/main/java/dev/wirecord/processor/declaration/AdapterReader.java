@@ -6,14 +6,17 @@ import dev.wirecord.processor.conversion.AdapterConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the methods of the adapter that a component names. It applies to the outermost types that its {@code toWire} takes. */
@@ -88,13 +91,37 @@ final class AdapterReader {
                     TypeNames.simple(name) + " fromWire(" + TypeNames.simple(result) + " wire)");
             return JavaType.unsupported(name, null);
         }
+        List<TypeElement> named = classes(type).toList();
+        named.forEach(each -> context.requireAccessible(each, adapter.anchor()));
         context.requireAccessible(toWire, adapter.anchor());
         context.requireAccessible(fromWire, adapter.anchor());
         boolean declaresExceptions =
                 !toWire.getThrownTypes().isEmpty() || !fromWire.getThrownTypes().isEmpty();
         ClassName owner = ClassName.get((TypeElement) ((DeclaredType) adapter.value()).asElement());
-        return inner.convertedBy(
-                new AdapterConversion(owner, name, TypeName.get(result), declaresExceptions, inner.conversion()));
+        return inner.convertedBy(new AdapterConversion(
+                owner,
+                name,
+                named.stream().map(ClassName::get).toList(),
+                TypeName.get(result),
+                declaresExceptions,
+                inner.conversion()));
+    }
+
+    /** Returns the classes that generated code names when it spells a type. */
+    private Stream<TypeElement> classes(TypeMirror type) {
+        context.noteUnresolved(type);
+        return switch (type.getKind()) {
+            case ARRAY -> classes(((ArrayType) type).getComponentType());
+            case WILDCARD ->
+                Stream.of(((WildcardType) type).getExtendsBound(), ((WildcardType) type).getSuperBound())
+                        .filter(Objects::nonNull)
+                        .flatMap(this::classes);
+            case DECLARED ->
+                Stream.concat(
+                        Stream.of((TypeElement) ((DeclaredType) type).asElement()),
+                        ((DeclaredType) type).getTypeArguments().stream().flatMap(this::classes));
+            default -> Stream.empty();
+        };
     }
 
     private Optional<ExecutableElement> method(String name, TypeMirror parameter) {

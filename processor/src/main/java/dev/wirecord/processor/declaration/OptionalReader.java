@@ -52,9 +52,10 @@ final class OptionalReader {
             if (written.value().isEmpty()) {
                 throw new IllegalArgumentException("it is empty");
             }
-            String text = meaning.kind() == Meaning.Kind.ENUM
-                    ? written.value()
-                    : value.conversion().wireText(written.value());
+            boolean isCode = meaning.kind() == Meaning.Kind.ENUM
+                    || (meaning.kind() == Meaning.Kind.ERROR_CODE
+                            && written.value().matches("-?[0-9]+"));
+            String text = isCode ? written.value() : value.conversion().wireText(written.value());
             Object absent = DefaultValues.parse(scalar(value), text);
             if (absent instanceof Number code && meaning.codes().containsKey(code.intValue())) {
                 throw new IllegalArgumentException(

@@ -61,7 +61,6 @@ final class SealedReader {
         List<FieldDeclaration> fields = new ArrayList<>();
         List<SealedConversion.Case> cases = new ArrayList<>();
         table.members().forEach((code, record) -> {
-            context.requireAccessible(record, use.anchor());
             String component = component(record, taken);
             fields.add(synthetic.tagged(component, records.apply(record, use.anchor()), use, code, about));
             cases.add(new SealedConversion.Case(ClassName.get(record), component));

@@ -183,7 +183,11 @@ final class TypeReader {
         if (SealedReader.isSealedInterface(element)) {
             return synthetic.shared(
                     TypeName.get(type),
-                    () -> new SealedReader(context, element).read(use.part(""), synthetic, records));
+                    () -> context.inside(
+                                    element,
+                                    use.anchor(),
+                                    () -> new SealedReader(context, element).read(use.part(""), synthetic, records))
+                            .orElseGet(() -> JavaType.unsupported(TypeName.get(type), null)));
         }
         if (element.getKind() != ElementKind.RECORD) {
             return unsupported(type);
