@@ -35,15 +35,21 @@ final class SourceWriter {
     private static final List<String> JAVA_LANG = List.of(
             "Boolean",
             "Byte",
+            "Character",
             "Comparable",
             "Double",
+            "Float",
+            "IllegalArgumentException",
+            "IllegalStateException",
             "IndexOutOfBoundsException",
             "Integer",
             "Long",
             "Override",
+            "RuntimeException",
             "Short",
             "String",
-            "SuppressWarnings");
+            "SuppressWarnings",
+            "Throwable");
 
     private final ProcessingEnvironment environment;
     private final Class<?> processor;

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -30,10 +29,6 @@ final class SealedReader {
 
     // A constructor has at most 254 parameters, and unknown cases take one.
     private static final int MAX_CASES = 253;
-
-    // Names that a record, or a class from Kafka's generator, already uses.
-    private static final Set<String> METHODS =
-            Set.of("clone", "duplicate", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
 
     private final ReadContext context;
     private final TypeElement type;
@@ -87,7 +82,7 @@ final class SealedReader {
     private static String component(TypeElement record, Set<String> taken) {
         String field = TypeNames.kafkaName(record.getSimpleName().toString());
         String component = Character.toLowerCase(field.charAt(0)) + field.substring(1);
-        while (SourceVersion.isKeyword(component) || METHODS.contains(component) || !taken.add(component)) {
+        while (ReservedNames.isComponent(component) || !taken.add(component)) {
             component += "Case";
         }
         return component;

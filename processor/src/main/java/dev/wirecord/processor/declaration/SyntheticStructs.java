@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the structs that stand for decimals, map entries, optional numbers and sealed interfaces in one message. */
@@ -39,11 +40,29 @@ final class SyntheticStructs {
         for (StructDeclaration record : records) {
             reserved.add(record.name().value());
             reserved.add(record.className().simpleName());
+            // Kafka's generator names the classes for a request, a response and a keyed array this way.
+            reserved.addAll(
+                    List.of(record.name().value() + "Data", record.name().value() + "Collection"));
+            unqualifiedClasses(record)
+                    .filter(name -> name.endsWith(CLASS_SUFFIX))
+                    .forEach(reserved::add);
         }
         boolean clashes = used.stream().anyMatch(reserved::contains);
         used.clear();
         shared.clear();
         return clashes;
+    }
+
+    /** Returns the converted classes in the default package, which a nested class of the codec would make unreachable. */
+    private static Stream<String> unqualifiedClasses(StructDeclaration struct) {
+        return struct.fields().stream()
+                .flatMap(field -> Stream.concat(
+                        field.type().conversion().userClasses().stream()
+                                .filter(type -> type.packageName().isEmpty())
+                                .map(type -> type.topLevelClassName().simpleName()),
+                        Stream.ofNullable(field.struct())
+                                .filter(StructDeclaration::synthetic)
+                                .flatMap(SyntheticStructs::unqualifiedClasses)));
     }
 
     /** Reads a type once, so that all of its fields share one struct. */
@@ -79,10 +98,10 @@ final class SyntheticStructs {
     JavaType struct(String preferred, TypeUse use, List<FieldDeclaration> fields) {
         String base = TypeNames.kafkaName(preferred);
         String name = base;
-        for (int i = 2; isTaken(name) || isTaken(name + CLASS_SUFFIX); i++) {
+        for (int i = 2; ReservedNames.isStruct(name) || classNames(name).anyMatch(this::isTaken); i++) {
             name = base + i;
         }
-        used.addAll(List.of(name, name + CLASS_SUFFIX));
+        classNames(name).forEach(used::add);
         ClassName className = codec.nestedClass(name + CLASS_SUFFIX);
         return JavaType.struct(
                 className,
@@ -97,6 +116,10 @@ final class SyntheticStructs {
                         List.of(),
                         "",
                         true));
+    }
+
+    private static Stream<String> classNames(String struct) {
+        return Stream.of(struct, struct + CLASS_SUFFIX, struct + "Collection");
     }
 
     private boolean isTaken(String name) {

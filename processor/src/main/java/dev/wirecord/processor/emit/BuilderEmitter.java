@@ -7,10 +7,12 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the builder of a record: every component starts at its default. */
@@ -46,11 +48,11 @@ public final class BuilderEmitter {
         for (String component : struct.components()) {
             type.addField(
                     isLazy(component)
-                            ? FieldSpec.builder(listOf(typeOf(component)), component, Modifier.PRIVATE)
+                            ? FieldSpec.builder(listOf(typeOf(component)), variable(component), Modifier.PRIVATE)
                                     .addJavadoc("Empty until it is set: the record may refuse its own default.\n")
                                     .initializer("$T.of()", List.class)
                                     .build()
-                            : FieldSpec.builder(typeOf(component), component, Modifier.PRIVATE)
+                            : FieldSpec.builder(typeOf(component), variable(component), Modifier.PRIVATE)
                                     .initializer(defaultOf(component))
                                     .build());
         }
@@ -58,6 +60,23 @@ public final class BuilderEmitter {
         parts.forEach(part -> type.addMethod(change(part)));
         struct.components().forEach(component -> type.addMethod(setter(component)));
         return type.addMethod(build()).addMethods(defaults.methods());
+    }
+
+    /** Returns the name of a component's field. It must not obscure a class or a package that a default refers to. */
+    private String variable(String component) {
+        boolean isPackage = struct.fields().stream()
+                .filter(FieldModel::isConverted)
+                .flatMap(field -> Stream.concat(
+                        Stream.of("java.", "dev."),
+                        field.conversion().userClasses().stream().map(ClassName::canonicalName)))
+                .anyMatch(type -> type.startsWith(component + "."));
+        String name = component;
+        if (isPackage || Character.isUpperCase(component.charAt(0))) {
+            do {
+                name += "_" + struct.components().indexOf(component);
+            } while (struct.components().contains(name));
+        }
+        return name;
     }
 
     private boolean isLazy(String component) {
@@ -121,11 +140,12 @@ public final class BuilderEmitter {
         String about = component.equals(struct.taggedFields())
                 ? "Tagged fields that the record does not know."
                 : struct.field(component).schema().about();
+        String variable = variable(component);
         MethodSpec.Builder setter = MethodSpec.methodBuilder(component)
                 .addModifiers(Modifier.PUBLIC)
                 .returns(builder)
-                .addParameter(typeOf(component), component)
-                .addStatement("this.$N = $L", component, isLazy(component) ? only(component) : component)
+                .addParameter(typeOf(component), variable)
+                .addStatement("this.$N = $L", variable, isLazy(component) ? only(variable) : variable)
                 .addStatement("return this");
         if (!about.isEmpty()) {
             setter.addJavadoc("$L\n", JavadocText.escape(about));
@@ -150,7 +170,7 @@ public final class BuilderEmitter {
 
     private CodeBlock built(String component) {
         return isLazy(component)
-                ? CodeBlock.of("$1N.isEmpty() ? $2L : $1N.get(0)", component, defaultOf(component))
-                : CodeBlock.of("$N", component);
+                ? CodeBlock.of("$1N.isEmpty() ? $2L : $1N.get(0)", variable(component), defaultOf(component))
+                : CodeBlock.of("$N", variable(component));
     }
 }

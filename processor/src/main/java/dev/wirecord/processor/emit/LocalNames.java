@@ -18,7 +18,8 @@ final class LocalNames {
     LocalNames(StructModel struct) {
         used.addAll(struct.components());
         for (String component : struct.components()) {
-            String name = component;
+            // A capitalized variable could obscure a class, such as List.
+            String name = Character.isUpperCase(component.charAt(0)) ? component + "_" : component;
             while (TAKEN.contains(name) || (!name.equals(component) && !used.add(name))) {
                 name += "Value";
             }
