@@ -24,6 +24,8 @@ import javax.lang.model.element.TypeElement;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardLocation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What other processors write in the same compilation is waited for. */
 class RoundsTest {
@@ -112,6 +114,29 @@ class RoundsTest {
                 source("org.example.Middle", "@KafkaStruct public record Middle(Part part) {}"));
         assertThat(compilation).succeededWithoutWarnings();
         assertThat(compilation).generatedSourceFile("org.example.MiddleBuilder");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Map<Late, Optional<Late>> a                     | enum Late { @KafkaCode(0) A }                    | ''
+            Set<Late> a                                     | @KafkaValue record Late(int value) {}            | ''
+            @KafkaField(defaultValue = "A") Id a            | enum Late { @KafkaCode(1) A }                    | @KafkaValue record Id(Late value) {}
+            Shape a                                         | @KafkaCode(0) record Late() implements M.Shape {} | sealed interface Shape permits Late {}
+            Kind a                                          | interface Late { int CODE = 3; }                 | enum Kind { @KafkaCode(Late.CODE) A }
+            @KafkaField(adapter = Late.class) Instant a     | interface Late { static long toWire(Instant v) { return v.toEpochMilli(); } static Instant fromWire(long w) { return Instant.ofEpochMilli(w); } } | ''
+            @KafkaField(adapter = To.class) Instant a       | record Late(Instant at) {}                       | interface To { static Late toWire(Instant v) { return new Late(v); } static Instant fromWire(Late w) { return w.at(); } }
+            int a                                           | enum Late { @KafkaCode(0) A }                    | @KafkaRetired record Old(@KafkaField(tag = 0) Late b) {}
+            """)
+    void javaTypesFromALaterRound(String component, String generated, String members) {
+        String imports = "import dev.wirecord.annotation.*; import java.time.*; import java.util.*;";
+        RoundTrips.run(compile(
+                writing(
+                        struct("Unrelated"),
+                        new Written("org.example.Late", "package org.example;" + imports + generated)),
+                source("org.example.M", imports + """
+                        @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+                        record M(%s) { %s }
+                        """.formatted(component, members))));
     }
 
     private static Written late(String attributes) {
