@@ -1,0 +1,536 @@
+package org.example;
+
+import dev.wirecord.codec.Conversions;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.Output;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import dev.wirecord.type.ObjectList;
+import dev.wirecord.type.TaggedFields;
+import dev.wirecord.type.TaggedFieldsCollector;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import javax.annotation.processing.Generated;
+
+/**
+ * Reads and writes {@link Order}.
+ *
+ * <pre>
+ * versions    0                                 1
+ * id          UUID                              UUID
+ * status      INT8                              INT8
+ * placedAt    INT64                             INT64
+ * total       Decimal                           Decimal
+ * quantities  COMPACT_ARRAY of QuantitiesEntry  COMPACT_ARRAY of QuantitiesEntry
+ * note        -                                 COMPACT_STRING?
+ * payment     tag 1, Payment?                   tag 1, Payment?
+ *
+ * Payment
+ * versions  0-1
+ * card      tag 0, Card?
+ * cash      tag 1, Cash?
+ *
+ * Cash
+ * versions  0-1
+ *
+ * Card
+ * versions  0-1
+ * number    COMPACT_STRING
+ *
+ * QuantitiesEntry
+ * versions  0-1
+ * key       COMPACT_STRING
+ * value     INT32
+ *
+ * Decimal
+ * versions  0-1
+ * scale     INT32
+ * unscaled  COMPACT_BYTES
+ * </pre>
+ */
+@Generated("dev.wirecord.processor.CodecProcessor")
+public final class OrderCodec extends MessageCodec<Order> {
+    /**
+     * The one instance.
+     */
+    public static final MessageCodec<Order> INSTANCE = new OrderCodec();
+
+    private OrderCodec() {
+        super(
+                Order.class,
+                "Order",
+                MessageType.DATA,
+                MessageSchema.NO_API_KEY,
+                Versions.range(0, 1),
+                Versions.from(0));
+        // With these resolved, the JIT inlines the constructors and accessors of the records.
+        resolve(String.class, Order.Card.class, Order.Cash.class, TaggedFields.class,
+                Order.OrderId.class, UUID.class, Order.Status.class, Instant.class,
+                BigDecimal.class, DecimalStruct.class, Map.class, List.class, Optional.class,
+                PaymentStruct.class);
+    }
+
+    @Override
+    protected Order readMessage(Input in, int version) {
+        return readVersions0To1(in, version);
+    }
+
+    @Override
+    protected int writeMessage(Output out, int at, Order message, int version) {
+        return writeVersions0To1(out, at, message, version);
+    }
+
+    private static Order readVersions0To1(Input in, int version) {
+        int at = in.take(25);
+        UUID id = in.getUuid(at);
+        byte status = in.getInt8(at + 16);
+        long placedAt = in.getInt64(at + 17);
+        DecimalStruct total = readDecimalVersions0To1(in);
+        List<QuantitiesEntryStruct> quantities =
+                readQuantitiesEntryArrayVersions0To1(in, in.readCompactArrayLength(6));
+        String note = version >= 1 ? in.readCompactNullableString() : null;
+
+        PaymentStruct payment = null;
+        for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--) {
+            tag = in.readTag(tag);
+            int end = in.readTaggedFieldEndIndex();
+            switch (tag) {
+                case 1 -> payment = in.readTaggedStructMarker() ? readPaymentVersions0To1(in) : null;
+                case 0 -> in.skipToIndex(end); // retired
+                default -> in.skipToIndex(end);
+            }
+            in.requireTaggedFieldEndIndex(tag, end);
+        }
+        return new Order(decodeId(id), decodeStatus(status), decodePlacedAt(placedAt),
+                decodeTotal(total), decodeQuantities(quantities), decodeNote(note),
+                decodePayment(payment));
+    }
+
+    private static int writeVersions0To1(Output out, int at, Order message, int version) {
+        requireRepresentable(message, version);
+        UUID wireId = encodeId(message.id());
+        byte wireStatus = encodeStatus(message.status());
+        long wirePlacedAt = encodePlacedAt(message.placedAt());
+        DecimalStruct wireTotal = encodeTotal(message.total());
+        List<QuantitiesEntryStruct> wireQuantities = encodeQuantities(message.quantities());
+        String wireNote = version >= 1 ? encodeNote(message.note()) : null;
+        PaymentStruct wirePayment = encodePayment(message.payment());
+        at = out.putUuid(at, wireId);
+        at = out.putInt8(at, wireStatus);
+        at = out.putInt64(at, wirePlacedAt);
+        at = writeDecimalVersions0To1(out, at, wireTotal);
+        at = writeQuantitiesEntryArrayVersions0To1(out, at, wireQuantities);
+        if (version >= 1) {
+            at = out.putCompactNullableString(at, wireNote);
+        }
+
+        boolean hasPayment = wirePayment != null;
+        at = out.putUnsignedVarint(at, hasPayment ? 1 : 0);
+        if (hasPayment) {
+            int start = out.beginTaggedField(at, 1);
+            at = start;
+            at = out.putTaggedStructMarker(at, true);
+            at = writePaymentVersions0To1(out, at, wirePayment);
+            at = out.endTaggedField(start, at);
+        }
+        return at;
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requireRepresentable(Order message, int version) {
+        requireNonNull(message, "Order");
+        requireNonNull(message.id(), "id");
+        requireNonNull(message.status(), "status");
+        requireNonNull(message.placedAt(), "placedAt");
+        requireNonNull(message.total(), "total");
+        requireNonNull(message.quantities(), "quantities");
+        if (version >= 1) {
+            requireNonNull(message.note(), "note");
+        }
+        if (version == 0 && !(message.note() != null && message.note().isEmpty())) {
+            throw UnsupportedVersionException.fieldNotInVersion("note", "1+", "Optional.empty()");
+        }
+        requireNonNull(message.payment(), "payment");
+    }
+
+    private static PaymentStruct readPaymentVersions0To1(Input in) {
+
+        Order.Card card = null;
+        Order.Cash cash = null;
+        TaggedFieldsCollector unknownCases = TaggedFieldsCollector.NONE;
+        for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--) {
+            tag = in.readTag(tag);
+            int end = in.readTaggedFieldEndIndex();
+            switch (tag) {
+                case 0 -> card = in.readTaggedStructMarker() ? readCardVersions0To1(in) : null;
+                case 1 -> cash = in.readTaggedStructMarker() ? readCashVersions0To1(in) : null;
+                default -> unknownCases = unknownCases.add(in, tag, end);
+            }
+            in.requireTaggedFieldEndIndex(tag, end);
+        }
+        return new PaymentStruct(card, cash, unknownCases.toTaggedFields());
+    }
+
+    private static int writePaymentVersions0To1(Output out, int at, PaymentStruct payment) {
+        requirePaymentRepresentable(out, payment);
+
+        boolean hasCard = payment.card() != null;
+        boolean hasCash = payment.cash() != null;
+        at = out.putUnsignedVarint(at, (hasCard ? 1 : 0) + (hasCash ? 1 : 0)
+                + payment.unknownCases().size());
+        if (hasCard) {
+            int start = out.beginTaggedField(at, 0);
+            at = start;
+            at = out.putTaggedStructMarker(at, true);
+            at = writeCardVersions0To1(out, at, payment.card());
+            at = out.endTaggedField(start, at);
+        }
+        if (hasCash) {
+            int start = out.beginTaggedField(at, 1);
+            at = start;
+            at = out.putTaggedStructMarker(at, true);
+            at = writeCashVersions0To1(out, at, payment.cash());
+            at = out.endTaggedField(start, at);
+        }
+        return payment.unknownCases().put(out, at, 2);
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requirePaymentRepresentable(Output out, PaymentStruct payment) {
+        requireNonNull(payment, "Payment");
+        if (out.looksForNulls()) {
+            requireNonNull(payment.unknownCases(), "unknownCases");
+        }
+    }
+
+    private static Order.Cash readCashVersions0To1(Input in) {
+        in.skipTaggedFields();
+        return new Order.Cash();
+    }
+
+    private static int writeCashVersions0To1(Output out, int at, Order.Cash cash) {
+        requireCashRepresentable(cash);
+        return out.putNoTaggedFields(at);
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requireCashRepresentable(Order.Cash cash) {
+        requireNonNull(cash, "Cash");
+    }
+
+    private static Order.Card readCardVersions0To1(Input in) {
+        String number = in.readCompactString();
+        in.skipTaggedFields();
+        return new Order.Card(number);
+    }
+
+    private static int writeCardVersions0To1(Output out, int at, Order.Card card) {
+        requireCardRepresentable(out, card);
+        at = out.putCompactString(at, card.number());
+        return out.putNoTaggedFields(at);
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requireCardRepresentable(Output out, Order.Card card) {
+        requireNonNull(card, "Card");
+        if (out.looksForNulls()) {
+            requireNonNull(card.number(), "number");
+        }
+    }
+
+    private static List<QuantitiesEntryStruct> readQuantitiesEntryArrayVersions0To1(Input in,
+            int length) {
+        if (length == 0) {
+            return List.of();
+        }
+        QuantitiesEntryStruct[] elements = new QuantitiesEntryStruct[length];
+        for (int i = 0; i < length; i++) {
+            String key = in.readCompactString();
+            int value = in.readInt32();
+            in.skipTaggedFields();
+            elements[i] = new QuantitiesEntryStruct(key, value);
+        }
+        return ObjectList.wrap(elements);
+    }
+
+    private static int writeQuantitiesEntryArrayVersions0To1(Output out, int at,
+            List<QuantitiesEntryStruct> array) {
+        List<QuantitiesEntryStruct> elements = indexed(array);
+        at = out.putCompactLength(at, elements.size());
+        for (int i = 0; i < elements.size(); i++) {
+            QuantitiesEntryStruct quantitiesEntry = elements.get(i);
+            requireQuantitiesEntryRepresentable(out, quantitiesEntry);
+            at = out.putCompactString(at, quantitiesEntry.key());
+            at = out.putInt32(at, quantitiesEntry.value());
+            at = out.putNoTaggedFields(at);
+        }
+        return at;
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requireQuantitiesEntryRepresentable(Output out,
+            QuantitiesEntryStruct quantitiesEntry) {
+        requireNonNull(quantitiesEntry, "QuantitiesEntry");
+        if (out.looksForNulls()) {
+            requireNonNull(quantitiesEntry.key(), "key");
+        }
+    }
+
+    private static DecimalStruct readDecimalVersions0To1(Input in) {
+        int scale = in.readInt32();
+        byte[] unscaled = in.readByteArray(in.readCompactBytesLength());
+        in.skipTaggedFields();
+        return new DecimalStruct(scale, unscaled);
+    }
+
+    private static int writeDecimalVersions0To1(Output out, int at, DecimalStruct decimal) {
+        requireDecimalRepresentable(decimal);
+        at = out.putInt32(at, decimal.scale());
+        at = out.putCompactBytes(at, decimal.unscaled());
+        return out.putNoTaggedFields(at);
+    }
+
+    /**
+     * Refuses what the version cannot carry, rather than dropping it.
+     */
+    private static void requireDecimalRepresentable(DecimalStruct decimal) {
+        requireNonNull(decimal, "Decimal");
+        requireNonNull(decimal.unscaled(), "unscaled");
+    }
+
+    private static Order.OrderId decodeId(UUID value) {
+        try {
+            return new Order.OrderId(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "id", e);
+        }
+    }
+
+    private static Order.Status decodeStatus(byte value) {
+        try {
+            return statusFromWire(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "status", e);
+        }
+    }
+
+    private static Instant decodePlacedAt(long value) {
+        try {
+            return Instant.ofEpochMilli(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "placedAt", e);
+        }
+    }
+
+    private static BigDecimal decodeTotal(DecimalStruct value) {
+        try {
+            return Conversions.toDecimal(value.scale(), value.unscaled());
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "total", e);
+        }
+    }
+
+    private static Map<String, Integer> decodeQuantities(List<QuantitiesEntryStruct> value) {
+        try {
+            return Conversions.toMap(value, entry -> entry.key(), QuantitiesEntryStruct::value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "quantities", e);
+        }
+    }
+
+    private static Optional<String> decodeNote(String value) {
+        try {
+            return value == null ? Optional.empty() : Optional.of(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "note", e);
+        }
+    }
+
+    private static Optional<Order.Payment> decodePayment(PaymentStruct value) {
+        try {
+            return value == null ? Optional.empty() : Optional.of(paymentFromWire(value));
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "payment", e);
+        }
+    }
+
+    private static UUID encodeId(Order.OrderId value) {
+        try {
+            return Objects.requireNonNull(value.value(), "OrderId.value returned null");
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "id", e);
+        }
+    }
+
+    private static byte encodeStatus(Order.Status value) {
+        try {
+            return statusToWire(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "status", e);
+        }
+    }
+
+    private static long encodePlacedAt(Instant value) {
+        try {
+            return Conversions.toMillis(value);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "placedAt", e);
+        }
+    }
+
+    private static DecimalStruct encodeTotal(BigDecimal value) {
+        try {
+            return new DecimalStruct(value.scale(), Conversions.toUnscaled(value));
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "total", e);
+        }
+    }
+
+    private static List<QuantitiesEntryStruct> encodeQuantities(Map<String, Integer> value) {
+        try {
+            return Conversions.toSortedList(value, key -> key, QuantitiesEntryStruct::new);
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "quantities", e);
+        }
+    }
+
+    private static String encodeNote(Optional<String> value) {
+        try {
+            return value.isEmpty() ? null : value.orElseThrow();
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "note", e);
+        }
+    }
+
+    private static PaymentStruct encodePayment(Optional<Order.Payment> value) {
+        try {
+            return value.isEmpty() ? null : paymentToWire(value.orElseThrow());
+        } catch (RuntimeException e) {
+            throw Conversions.rejected("Order", "payment", e);
+        }
+    }
+
+    private static Order.Status statusFromWire(byte value) {
+        return switch (value) {
+            case 0 -> Order.Status.NEW;
+            case 1 -> Order.Status.PAID;
+            default -> Order.Status.UNKNOWN;
+        };
+    }
+
+    private static Order.Payment paymentFromWire(PaymentStruct value) {
+        int count = (value.card() == null ? 0 : 1) + (value.cash() == null ? 0 : 1)
+                + value.unknownCases().size();
+        if (count != 1) {
+            throw new IllegalArgumentException("Payment must have exactly one case, but had " + count);
+        }
+        if (value.card() != null) {
+            return value.card();
+        }
+        if (value.cash() != null) {
+            return value.cash();
+        }
+        throw new IllegalArgumentException("unknown Payment code "
+                + value.unknownCases().iterator().next().tag());
+    }
+
+    private static byte statusToWire(Order.Status value) {
+        return switch (value) {
+            case NEW -> 0;
+            case PAID -> 1;
+            default -> throw new IllegalArgumentException("Status." + value.name() + " has no code and cannot be written");
+        };
+    }
+
+    private static PaymentStruct paymentToWire(Order.Payment value) {
+        if (value instanceof Order.Card || value instanceof Order.Cash) {
+            return new PaymentStruct(value instanceof Order.Card ? (Order.Card) value : null,
+                    value instanceof Order.Cash ? (Order.Cash) value : null, TaggedFields.EMPTY);
+        }
+        throw new IllegalArgumentException(value.getClass().getName() + " has no code and cannot be written");
+    }
+
+    @Override
+    protected MessageSchema createSchema() {
+        StructSchema decimal = StructSchema.of(
+                "Decimal",
+                FieldSchema.of("Scale", ScalarType.INT32)
+                        .about("The number is Unscaled times 10 to the power of -Scale."),
+                FieldSchema.of("Unscaled", ScalarType.BYTES)
+                        .about("Big-endian two's complement; empty for zero."));
+        StructSchema quantitiesEntry = StructSchema.of(
+                "QuantitiesEntry",
+                FieldSchema.of("Key", ScalarType.STRING)
+                        .mapKey(),
+                FieldSchema.of("Value", ScalarType.INT32));
+        StructSchema card = StructSchema.of(
+                "Card",
+                FieldSchema.of("Number", ScalarType.STRING));
+        StructSchema cash = StructSchema.of(
+                "Cash");
+        StructSchema payment = StructSchema.of(
+                "Payment",
+                FieldSchema.of("Card", card)
+                        .nullable("0+")
+                        .defaultText("null")
+                        .about("One case of Payment; exactly one is set.")
+                        .tagged(0, "0+"),
+                FieldSchema.of("Cash", cash)
+                        .nullable("0+")
+                        .defaultText("null")
+                        .about("One case of Payment; exactly one is set.")
+                        .tagged(1, "0+"));
+        StructSchema order = StructSchema.of(
+                "Order",
+                FieldSchema.of("Id", ScalarType.UUID),
+                FieldSchema.of("Status", ScalarType.INT8)
+                        .about("Enum codes: 0 = NEW, 1 = PAID."),
+                FieldSchema.of("PlacedAt", ScalarType.INT64)
+                        .about("Milliseconds since 1970-01-01T00:00Z."),
+                FieldSchema.of("Total", decimal),
+                FieldSchema.array("Quantities", quantitiesEntry),
+                FieldSchema.of("Note", ScalarType.STRING)
+                        .versions("1+")
+                        .nullable("1+")
+                        .defaultText("null"),
+                FieldSchema.of("Payment", payment)
+                        .nullable("0+")
+                        .defaultText("null")
+                        .tagged(1, "0+"),
+                FieldSchema.of("Discount", ScalarType.INT32)
+                        .about("Retired.")
+                        .tagged(0, "0+"));
+        return schemaOf(List.of(), false, order,
+                "");
+    }
+
+    private record DecimalStruct(int scale, byte[] unscaled) {
+    }
+
+    private record QuantitiesEntryStruct(String key, int value) {
+    }
+
+    private record PaymentStruct(Order.Card card, Order.Cash cash, TaggedFields unknownCases) {
+    }
+}
