@@ -47,14 +47,19 @@ final class CompanionClasses {
         for (Element member : type.getEnclosedElements()) {
             boolean isStatic = member.getModifiers().contains(Modifier.STATIC);
             if (member.getKind() == ElementKind.FIELD && !isStatic) {
-                expected.add(member.getSimpleName() + "/1");
+                expected.add(baseName(member) + "/1");
             } else if (member instanceof ExecutableElement method
                     && member.getModifiers().contains(Modifier.PUBLIC)) {
-                actual.add((isStatic ? "static " : "") + method.getSimpleName() + "/"
+                actual.add((isStatic ? "static " : "") + baseName(method) + "/"
                         + method.getParameters().size());
             }
         }
         actual.removeIf(signature -> signature.matches("static change(Part)*/1"));
         return actual.equals(expected);
+    }
+
+    /** Removes the suffix that a builder's field gets if its name would obscure a class or package. */
+    private static String baseName(Element member) {
+        return member.getSimpleName().toString().replaceFirst("(_[0-9]+)+$", "");
     }
 }

@@ -63,7 +63,11 @@ class ExistingBuildersTest {
         Workspace workspace = new Workspace(classes);
         assertEquals(
                 "",
-                workspace.compile(message("shop.Bill", "Item change, int from, int build, TaggedFields rest"), ITEM));
+                workspace.compile(
+                        message(
+                                "shop.Bill",
+                                "Item change, int from, int build, int Upper, float dev, TaggedFields rest"),
+                        ITEM));
         assertEquals(
                 "",
                 workspace.compile(
