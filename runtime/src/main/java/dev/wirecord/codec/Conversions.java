@@ -126,7 +126,7 @@ public final class Conversions {
      */
     public static <W extends Comparable<W>> List<W> sorted(List<W> wire, Set<?> keys) {
         HashCollisions.check(keys);
-        wire.sort(WireOrder.DISTINCT);
+        WireOrder.sortDistinct(wire);
         return wire;
     }
 
@@ -139,7 +139,7 @@ public final class Conversions {
         }
         if (set.size() < wire.size()) {
             // Different wire values may become one element, as unknown enum codes do. Sorting rejects only equal ones.
-            new ArrayList<>(wire).sort(WireOrder.DISTINCT);
+            WireOrder.sortDistinct(new ArrayList<>(wire));
         }
         return Collections.unmodifiableSet(set);
     }

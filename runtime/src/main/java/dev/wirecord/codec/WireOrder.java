@@ -3,38 +3,48 @@ package dev.wirecord.codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.List;
 import java.util.UUID;
 
 /**
  * The order of set elements and map keys on the wire: numbers by value; strings, UUIDs and bytes by their unsigned bytes,
  * so that writers in other languages can produce the same encoding.
  */
-enum WireOrder implements Comparator<Object> {
-    /** Rejects equal values. A sort compares every pair that ends up adjacent, so it finds all duplicates. */
-    DISTINCT;
+final class WireOrder {
 
-    @Override
-    public int compare(Object left, Object right) {
-        int order = order(left, right);
+    private WireOrder() {}
+
+    /** Sorts values of one type, and rejects duplicates: a sort compares every pair that ends up adjacent. */
+    static <W extends Comparable<W>> void sortDistinct(List<W> values) {
+        if (values.size() < 2) {
+            return;
+        }
+        // The type is tested once, not in each comparison.
+        W first = values.get(0);
+        if (first instanceof String) {
+            values.sort((left, right) -> distinct(orderStrings((String) left, (String) right)));
+        } else if (first instanceof UUID || first instanceof ByteBuffer) {
+            values.sort((left, right) -> distinct(order(left, right)));
+        } else {
+            values.sort((left, right) -> distinct(left.compareTo(right)));
+        }
+    }
+
+    private static int distinct(int order) {
         if (order == 0) {
             throw new IllegalArgumentException("duplicate: two elements or keys have the same wire value");
         }
         return order;
     }
 
-    @SuppressWarnings("unchecked") // the remaining wire types are boxed primitives and map entries
+    /** Compares two strings, UUIDs or byte buffers. */
     static int order(Object left, Object right) {
         if (left instanceof String text) {
             return orderStrings(text, (String) right);
         }
-        if (left instanceof UUID uuid) {
-            return orderUuids(uuid, (UUID) right);
-        }
-        if (left instanceof ByteBuffer bytes) {
-            return orderBytes(bytes, (ByteBuffer) right);
-        }
-        return ((Comparable<Object>) left).compareTo(right);
+        return left instanceof UUID uuid
+                ? orderUuids(uuid, (UUID) right)
+                : orderBytes((ByteBuffer) left, (ByteBuffer) right);
     }
 
     private static int orderStrings(String left, String right) {
