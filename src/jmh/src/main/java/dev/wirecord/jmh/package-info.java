@@ -10,6 +10,7 @@
  *   <li>a smaller reader, and the size of a list in a local variable
  *   <li>empty tagged fields compared by address, and a tag and its size written at once
  *   <li>a string decoder that keeps its array for the next string
+ *   <li>sorting a set in its natural order, and then verifying the wire order
  * </ul>
  */
 package dev.wirecord.jmh;
