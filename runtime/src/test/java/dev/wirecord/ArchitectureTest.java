@@ -55,7 +55,7 @@ class ArchitectureTest {
 
     /** Which packages a package may import; the only circles are in released API. */
     private static final Map<String, Set<String>> ARROWS = Map.of(
-            "codec", Set.of("error", "io", "schema", "type", "walk"),
+            "codec", Set.of("error", "io", "schema", "walk"),
             "compression", Set.of("error", "io"),
             "conversation", Set.of("codec", "error", "explain", "frame", "io", "record", "schema", "walk"),
             "explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk"),
