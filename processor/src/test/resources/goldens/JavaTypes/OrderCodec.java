@@ -16,6 +16,7 @@ import dev.wirecord.type.TaggedFields;
 import dev.wirecord.type.TaggedFieldsCollector;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -353,7 +354,7 @@ public final class OrderCodec extends MessageCodec<Order> {
 
     private static Map<String, Integer> decodeQuantities(List<QuantitiesEntryStruct> value) {
         try {
-            return Conversions.toMap(value, entry -> entry.key(), QuantitiesEntryStruct::value);
+            return stringMapFromWire(value);
         } catch (RuntimeException e) {
             throw Conversions.rejected("Order", "quantities", e);
         }
@@ -409,7 +410,7 @@ public final class OrderCodec extends MessageCodec<Order> {
 
     private static List<QuantitiesEntryStruct> encodeQuantities(Map<String, Integer> value) {
         try {
-            return Conversions.toSortedList(value, key -> key, QuantitiesEntryStruct::new);
+            return stringMapToWire(value);
         } catch (RuntimeException e) {
             throw Conversions.rejected("Order", "quantities", e);
         }
@@ -439,6 +440,20 @@ public final class OrderCodec extends MessageCodec<Order> {
         };
     }
 
+    private static Map<String, Integer> stringMapFromWire(List<QuantitiesEntryStruct> value) {
+        List<String> keys = new ArrayList<>(value.size());
+        List<Integer> values = new ArrayList<>(value.size());
+        for (int i = 0; i < value.size(); i++) {
+            try {
+                keys.add(value.get(i).key());
+                values.add(value.get(i).value());
+            } catch (RuntimeException e) {
+                throw Conversions.failedAt("[" + i + "].key", e);
+            }
+        }
+        return Conversions.toMap(keys, values);
+    }
+
     private static Order.Payment paymentFromWire(PaymentStruct value) {
         int count = (value.card() == null ? 0 : 1) + (value.cash() == null ? 0 : 1)
                 + value.unknownCases().size();
@@ -461,6 +476,16 @@ public final class OrderCodec extends MessageCodec<Order> {
             case PAID -> 1;
             default -> throw new IllegalArgumentException("Status." + value.name() + " has no code and cannot be written");
         };
+    }
+
+    private static List<QuantitiesEntryStruct> stringMapToWire(Map<String, Integer> value) {
+        List<QuantitiesEntryStruct> wire = new ArrayList<>(value.size());
+        for (Map.Entry<String, Integer> entry : value.entrySet()) {
+            String key = Objects.requireNonNull(entry.getKey(), "key must not be null");
+            wire.add(new QuantitiesEntryStruct(key,
+                    Objects.requireNonNull(entry.getValue(), "value must not be null")));
+        }
+        return Conversions.sorted(wire, value.keySet());
     }
 
     private static PaymentStruct paymentToWire(Order.Payment value) {
@@ -528,7 +553,12 @@ public final class OrderCodec extends MessageCodec<Order> {
     private record DecimalStruct(int scale, byte[] unscaled) {
     }
 
-    private record QuantitiesEntryStruct(String key, int value) {
+    private record QuantitiesEntryStruct(String key,
+            int value) implements Comparable<QuantitiesEntryStruct> {
+        @Override
+        public int compareTo(QuantitiesEntryStruct other) {
+            return Conversions.compare(key, other.key);
+        }
     }
 
     private record PaymentStruct(Order.Card card, Order.Cash cash, TaggedFields unknownCases) {
