@@ -12,6 +12,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -169,6 +170,43 @@ public abstract class MessageCodec<T> {
     public final VersionedCodec<T> at(int version) {
         requireVersion(version);
         return byVersion.get(version - versions.lowest());
+    }
+
+    /**
+     * Encodes a value for storage, for example as a record key or value: a big-endian int16 version, then the body. Every
+     * later release reads this format.
+     *
+     * @throws UnsupportedVersionException if the message does not have that version, or the version cannot carry the
+     *     value
+     * @throws InvalidValueException if no version can carry the value
+     */
+    public final byte[] encodeWithVersion(T value, int version) {
+        requireVersion(version);
+        ByteWriter out = new ByteWriter();
+        out.writeInt16((short) version);
+        writeBody(out, value, version);
+        return out.toByteArray();
+    }
+
+    /**
+     * Decodes what {@link #encodeWithVersion} wrote, in any version of this codec. {@code ByteBuffer}, {@code Records} and
+     * {@code TaggedFields} components are views of the array, which must not be changed while they are in use. Only the
+     * length of the array limits the number of list elements and tagged fields.
+     *
+     * @throws UnsupportedVersionException if this codec does not have the version in the prefix
+     * @throws MalformedMessageException if the body is malformed or followed by trailing bytes; its offset includes the
+     *     prefix
+     */
+    public final T decodeWithVersion(byte[] bytes) {
+        return VersionPrefix.decode(this, bytes);
+    }
+
+    /**
+     * Decodes all remaining bytes of the buffer as {@link #decodeWithVersion(byte[])} does, and moves the position to the
+     * limit. If decoding fails, the position does not move. A direct or read-only buffer is copied first.
+     */
+    public final T decodeWithVersion(ByteBuffer bytes) {
+        return VersionPrefix.decode(this, bytes);
     }
 
     /**

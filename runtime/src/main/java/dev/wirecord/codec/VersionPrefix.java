@@ -1,0 +1,57 @@
+package dev.wirecord.codec;
+
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
+import java.nio.ByteBuffer;
+
+/** Reads the version-prefixed encoding: an int16 version, then the body and nothing else. */
+final class VersionPrefix {
+
+    // Writers have no element limit, and a stored value must stay readable. The length of the input still bounds every
+    // count, and so the memory.
+    private static final ReadLimits NO_COUNT_LIMITS =
+            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
+
+    private VersionPrefix() {}
+
+    static <T> T decode(MessageCodec<T> codec, byte[] bytes) {
+        return read(codec, Input.of(bytes, ReadProfile.STRICT, NO_COUNT_LIMITS));
+    }
+
+    static <T> T decode(MessageCodec<T> codec, ByteBuffer bytes) {
+        T value = read(codec, Input.of(bytes, ReadProfile.STRICT, NO_COUNT_LIMITS));
+        bytes.position(bytes.limit());
+        return value;
+    }
+
+    private static <T> T read(MessageCodec<T> codec, Input in) {
+        if (in.remaining() < Short.BYTES) {
+            throw in.malformed("expected the int16 version prefix of " + codec.name());
+        }
+        int version = in.readInt16();
+        if (!codec.versions().contains(version)) {
+            throw unknownVersion(codec, version);
+        }
+        T value = codec.readBody(in, version);
+        if (in.remaining() != 0) {
+            throw trailingBytes(codec, version, in);
+        }
+        return value;
+    }
+
+    private static RuntimeException unknownVersion(MessageCodec<?> codec, int version) {
+        return new UnsupportedVersionException(codec.name() + ": unsupported version; " + bothSides(codec, version));
+    }
+
+    private static RuntimeException trailingBytes(MessageCodec<?> codec, int version, Input in) {
+        return in.malformed("trailing bytes after the last field; " + bothSides(codec, version)
+                        + ", so the writer has another message or another definition of this version")
+                .in(codec.name(), version);
+    }
+
+    private static String bothSides(MessageCodec<?> codec, int version) {
+        return "the data has version " + version + " and this reader supports versions " + codec.versions();
+    }
+}
