@@ -27,9 +27,12 @@
     <module>src/types</module>
     <module>samples</module>
     <module>catalog</module>
+    <module>src/json</module>
     <module>src/browser</module>
     <module>explorer</module>
     <module>net</module>
+    <module>src/serde</module>
+    <module>src/testing</module>
     <module>src/api</module>
     <module>src/properties</module>
     <module>src/jmh</module>
@@ -126,6 +129,21 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-serde</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -283,7 +301,7 @@
       </resource>
       <!-- Every jar carries the licence. -->
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
         <includes>
           <include>LICENSE</include>
         </includes>
