@@ -1,0 +1,29 @@
+package dev.wirecord.serde;
+
+import dev.wirecord.error.KafkaCodecException;
+import java.util.Optional;
+import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the exceptions of the serializer and the deserializer. */
+final class Failures {
+
+    private Failures() {}
+
+    static SerializationException serializing(@Nullable String topic, Exception cause) {
+        return new SerializationException(
+                "Failed to serialize data for topic " + topic + ": " + describe(cause), cause);
+    }
+
+    static SerializationException deserializing(@Nullable String topic, Exception cause, Optional<String> likelyCause) {
+        return new SerializationException(
+                "Failed to deserialize data from topic " + topic + ": " + describe(cause)
+                        + likelyCause.map(text -> ". Likely cause: " + text).orElse(""),
+                cause);
+    }
+
+    // An exception from a record's constructor may have no message, so its class is included.
+    private static String describe(Exception cause) {
+        return cause instanceof KafkaCodecException ? String.valueOf(cause.getMessage()) : cause.toString();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.wirecord.serde;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnknownApiException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deserializes every version of a record with {@link MessageCodec#decodeWithVersion(byte[])}. Null stays null, and any
+ * failure is a {@link SerializationException}. The input is copied, so a result never shares memory with it. Thread-safe.
+ *
+ * @param <T> the record
+ */
+@SuppressWarnings("exports") // JSpecify is not needed at run time.
+public final class WirecordDeserializer<T> implements Deserializer<T> {
+
+    private final boolean configurable;
+    private volatile @Nullable MessageCodec<T> codec;
+
+    /** Creates a deserializer that gets its record class from {@link #configure}. */
+    public WirecordDeserializer() {
+        this.configurable = true;
+    }
+
+    private WirecordDeserializer(MessageCodec<T> codec) {
+        this.configurable = false;
+        this.codec = codec;
+    }
+
+    /**
+     * Returns a deserializer for a record.
+     *
+     * @throws UnknownApiException if the class has no generated codec
+     */
+    public static <T> WirecordDeserializer<T> of(Class<T> recordType) {
+        return of(SerdeConfigs.codecOf(recordType));
+    }
+
+    /** Returns a deserializer for a codec's record, without a {@code ServiceLoader} lookup. */
+    public static <T> WirecordDeserializer<T> of(MessageCodec<T> codec) {
+        return new WirecordDeserializer<>(Objects.requireNonNull(codec, "codec must not be null"));
+    }
+
+    /**
+     * Reads the class config that {@link WirecordSerde} lists. A deserializer from {@code of} ignores it.
+     *
+     * @throws ConfigException if it is missing or invalid
+     */
+    @Override
+    public void configure(Map<String, ?> configs, boolean isKey) {
+        if (configurable) {
+            codec = new SerdeConfigs(configs, isKey).codec();
+        }
+    }
+
+    @Override
+    public @Nullable T deserialize(@Nullable String topic, byte @Nullable [] data) {
+        return deserialize(topic, null, data);
+    }
+
+    @Override
+    public @Nullable T deserialize(@Nullable String topic, @Nullable Headers headers, byte @Nullable [] data) {
+        return data == null ? null : decode(topic, headers, data.clone());
+    }
+
+    @Override
+    public @Nullable T deserialize(@Nullable String topic, @Nullable Headers headers, @Nullable ByteBuffer data) {
+        if (data == null) {
+            return null;
+        }
+        // The position must not move: the consumer passes the same buffer to RecordDeserializationException.
+        byte[] copy = new byte[data.remaining()];
+        data.get(data.position(), copy);
+        return decode(topic, headers, copy);
+    }
+
+    private T decode(@Nullable String topic, @Nullable Headers headers, byte[] data) {
+        MessageCodec<T> current = codec;
+        try {
+            return SerdeConfigs.requireConfigured(current).decodeWithVersion(data);
+        } catch (RuntimeException e) {
+            throw Failures.deserializing(
+                    topic, e, current == null ? Optional.empty() : ForeignFormats.detect(current, headers, data));
+        }
+    }
+}
