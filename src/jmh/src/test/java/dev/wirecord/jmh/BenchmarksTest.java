@@ -38,6 +38,7 @@ class BenchmarksTest {
         for (Scenario scenario : Scenario.values()) {
             assertTrue(table.contains("| Codecs " + scenario + " encode |"), table);
         }
+        assertTrue(table.indexOf("| TopicValues EVENT encode |") > table.indexOf("protobuf/ours"), table);
         assertEquals(0, table.lines().filter(line -> line.contains("NaN")).count(), table);
     }
 }

@@ -31,7 +31,9 @@ public final class RatioTable {
     private enum Side {
         KAFKA("Kafka"),
         OURS("Ours"),
-        LIMIT("Limit");
+        LIMIT("Limit"),
+        PROTOBUF("Protobuf"),
+        AVRO("Avro");
 
         private final String suffix;
 
@@ -80,11 +82,46 @@ public final class RatioTable {
         StringBuilder text = new StringBuilder();
         text.append("JDK ").append(Runtime.version()).append(", ");
         text.append(LocalDate.now(ZoneOffset.UTC)).append(", ns and bytes an operation, medians of all rounds\n\n");
-        text.append(
-                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B | ours/kafka B |\n");
-        text.append("|---|---|---|---|---|---|---|---|---|---|\n");
-        rows.forEach((name, sides) -> text.append(row(name, sides)).append('\n'));
+        List<String> besideKafka = new ArrayList<>();
+        List<String> besidePeers = new ArrayList<>();
+        rows.forEach((name, sides) -> {
+            if (sides.containsKey(Side.PROTOBUF) || sides.containsKey(Side.AVRO)) {
+                besidePeers.add(peersRow(name, sides));
+            } else {
+                besideKafka.add(row(name, sides));
+            }
+        });
+        appendTable(
+                text,
+                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B | ours/kafka B |",
+                besideKafka);
+        appendTable(
+                text, "| operation | ours | protobuf/ours | avro/ours | ours B | protobuf B | avro B |", besidePeers);
         return text.toString();
+    }
+
+    private static void appendTable(StringBuilder text, String header, List<String> lines) {
+        if (!lines.isEmpty()) {
+            text.append(header)
+                    .append('\n')
+                    .append(header.replaceAll("[^|]+", "---"))
+                    .append('\n');
+            text.append(String.join("\n", lines)).append("\n\n");
+        }
+    }
+
+    private static String peersRow(String name, Map<Side, List<BenchmarkResult>> sides) {
+        double[] bytes = values(sides, RatioTable::allocated);
+        String cells = String.join(
+                " | ",
+                name,
+                number(values(sides, RatioTable::fastest)[Side.OURS.ordinal()], 1),
+                number(ratio(sides.get(Side.PROTOBUF), sides.get(Side.OURS)), 2),
+                number(ratio(sides.get(Side.AVRO), sides.get(Side.OURS)), 2),
+                number(bytes[Side.OURS.ordinal()], 0),
+                number(bytes[Side.PROTOBUF.ordinal()], 0),
+                number(bytes[Side.AVRO.ordinal()], 0));
+        return "| " + cells + " |";
     }
 
     private static String row(String name, Map<Side, List<BenchmarkResult>> sides) {

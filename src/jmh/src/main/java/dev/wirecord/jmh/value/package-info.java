@@ -1,0 +1,2 @@
+/** Topic values in Wirecord, Protobuf and Avro. */
+package dev.wirecord.jmh.value;
