@@ -23,6 +23,10 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-catalog</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-json</artifactId>
+    </dependency>
     <!-- The explainer as a script, which is all that is in it. -->
     <dependency>
       <groupId>dev.wirecord</groupId>

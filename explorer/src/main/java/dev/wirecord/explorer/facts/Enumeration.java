@@ -1,10 +1,7 @@
 package dev.wirecord.explorer.facts;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,43 +28,15 @@ public record Enumeration(String name, boolean isBits, SortedMap<Integer, String
      * @return none when the value has no name, or a bit that has none
      */
     public List<String> namesOf(long value) {
-        if (!isBits) {
-            return value == (int) value
-                    ? Optional.ofNullable(names.get((int) value)).stream().toList()
-                    : List.of();
-        }
-        List<String> set = new ArrayList<>();
-        long named = 0;
-        for (Map.Entry<Integer, String> bit : names.entrySet()) {
-            long mask = 1L << bit.getKey();
-            if ((value & mask) != 0) {
-                set.add(bit.getValue());
-                named |= mask;
-            }
-        }
-        return named == value ? set : List.of();
+        return delegate().namesOf(value);
     }
 
     /** The value with these names, in any case; empty when one is unknown, or there is not exactly one where only bits can have more. */
     public OptionalInt valueOf(String... called) {
-        if (!isBits && called.length != 1) {
-            return OptionalInt.empty();
-        }
-        int value = 0;
-        for (String each : called) {
-            // The constants of a Java enum may differ only in case.
-            boolean isExact = names.containsValue(each);
-            Optional<Integer> number = names.entrySet().stream()
-                    .filter(entry -> isExact
-                            ? entry.getValue().equals(each)
-                            : entry.getValue().equalsIgnoreCase(each))
-                    .map(Map.Entry::getKey)
-                    .findFirst();
-            if (number.isEmpty()) {
-                return OptionalInt.empty();
-            }
-            value |= isBits ? 1 << number.get() : number.get();
-        }
-        return OptionalInt.of(value);
+        return delegate().valueOf(called);
+    }
+
+    private dev.wirecord.json.internal.Enumeration delegate() {
+        return new dev.wirecord.json.internal.Enumeration(name, isBits, names, fields);
     }
 }

@@ -1,39 +1,22 @@
 package dev.wirecord.explorer.facts;
 
-import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.FieldType;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.walk.FieldHints;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The numbers in Kafka's messages that have names. */
 public final class Enumerations {
 
-    private static final String BITS = " bits";
-    private static final String INDENT = "  ";
+    // Kafka's tables are copied once, because explanations look them up for every number.
+    private static final IdentityHashMap<dev.wirecord.json.internal.Enumeration, Enumeration> COPIES =
+            new IdentityHashMap<>();
 
-    private static final Enumeration ERRORS = new Enumeration(
-            "ErrorCode",
-            false,
-            Arrays.stream(KafkaError.values())
-                    .collect(
-                            Collectors.toMap(error -> (int) error.code(), KafkaError::name, (a, b) -> a, TreeMap::new)),
-            List.of());
+    private static final Enumeration ERRORS = cache(dev.wirecord.json.internal.Enumerations.errors());
 
-    private static final List<Enumeration> ALL = read(FactLines.of("enumerations.txt"));
-
-    private static final Map<String, Enumeration> BY_FIELD = ALL.stream()
-            .flatMap(each -> each.fields().stream().map(field -> Map.entry(field, each)))
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final List<Enumeration> ALL = dev.wirecord.json.internal.Enumerations.all().stream()
+            .map(Enumerations::cache)
+            .toList();
 
     private Enumerations() {}
 
@@ -53,37 +36,15 @@ public final class Enumerations {
      * @param message the name of the message that the field is in, however deep
      */
     public static Optional<Enumeration> of(String message, FieldSchema field) {
-        FieldType type = field.type() instanceof ArrayType array ? array.element() : field.type();
-        if (FieldHints.isEnum(field)) {
-            return Optional.of(new Enumeration(
-                    field.name(), false, FieldHints.enumNames(field), List.of(message + "." + field.name())));
-        }
-        if (FieldHints.isKafkaError(field)
-                || (type == ScalarType.INT16 && field.name().endsWith(ERRORS.name()))) {
-            return Optional.of(ERRORS);
-        }
-        return type == ScalarType.INT8 || type == ScalarType.INT16 || type == ScalarType.INT32
-                ? Optional.ofNullable(BY_FIELD.get(message + "." + field.name()))
-                : Optional.empty();
+        return dev.wirecord.json.internal.Enumerations.of(message, field)
+                .map(table -> COPIES.containsKey(table) ? COPIES.get(table) : copy(table));
     }
 
-    /** A line for the name, and indented ones for the numbers, and for the fields, which have no spaces. */
-    private static List<Enumeration> read(List<String> lines) {
-        List<Enumeration> all = new ArrayList<>();
-        for (int i = 0; i < lines.size(); ) {
-            String head = lines.get(i++);
-            Map<Integer, String> names = new HashMap<>();
-            List<String> fields = new ArrayList<>();
-            for (; i < lines.size() && lines.get(i).startsWith(INDENT); i++) {
-                String[] words = lines.get(i).strip().split(" ", 2);
-                if (words.length == 1) {
-                    fields.add(words[0]);
-                } else {
-                    names.put(Integer.valueOf(words[0]), words[1]);
-                }
-            }
-            all.add(new Enumeration(head.replace(BITS, ""), head.endsWith(BITS), new TreeMap<>(names), fields));
-        }
-        return List.copyOf(all);
+    private static Enumeration cache(dev.wirecord.json.internal.Enumeration table) {
+        return COPIES.computeIfAbsent(table, Enumerations::copy);
+    }
+
+    private static Enumeration copy(dev.wirecord.json.internal.Enumeration table) {
+        return new Enumeration(table.name(), table.isBits(), table.names(), table.fields());
     }
 }

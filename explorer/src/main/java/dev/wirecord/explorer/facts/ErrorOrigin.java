@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.facts;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.json.internal.FactLines;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public record ErrorOrigin(String exception, String release) {
 
-    private static final Map<String, ErrorOrigin> BY_CODE = FactLines.of("errors.csv").stream()
+    private static final Map<String, ErrorOrigin> BY_CODE = FactLines.of(ErrorOrigin.class, "errors.csv").stream()
             .map(line -> line.split(",", -1))
             .collect(Collectors.toMap(columns -> columns[0], columns -> new ErrorOrigin(columns[1], columns[2])));
 

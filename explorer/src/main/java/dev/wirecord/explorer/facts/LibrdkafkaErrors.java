@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.facts;
 
+import dev.wirecord.json.internal.FactLines;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -12,7 +13,7 @@ public final class LibrdkafkaErrors {
     private static final Pattern SENTENCE = Pattern.compile("Broker: (.*)", Pattern.DOTALL);
 
     /** Codes with a few words of their sentences, of which the first that fit count. */
-    private static final List<String> WORDS = FactLines.of("librdkafka-errors.txt");
+    private static final List<String> WORDS = FactLines.of(LibrdkafkaErrors.class, "librdkafka-errors.txt");
 
     private LibrdkafkaErrors() {}
 

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.facts;
 
+import dev.wirecord.json.internal.FactLines;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ public final class Releases {
 
     private static final String INDENT = "  ";
 
-    private static final List<String> LINES = FactLines.of("releases.txt");
+    private static final List<String> LINES = FactLines.of(Releases.class, "releases.txt");
 
     private static final List<String> NAMES = List.of(LINES.get(0).split(" "));
 

@@ -3,6 +3,8 @@ package dev.wirecord.explorer.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.json.internal.JsonReader;
+import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 
@@ -35,8 +37,8 @@ public record EncodedJson(int version, byte[] body) {
                 if (!reader.hasDropped()) {
                     return incomplete;
                 }
-            } catch (JsonMismatchException e) {
-                refusal = refusal == null ? e : refusal;
+            } catch (dev.wirecord.json.internal.JsonMismatchException e) {
+                refusal = refusal == null ? new JsonMismatchException(e) : refusal;
             }
         }
         if (incomplete == null) {

@@ -1,35 +1,16 @@
 package dev.wirecord.explorer.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BinaryNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.ShortNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.Failure;
-import dev.wirecord.explain.FieldDefaults;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.MessageTree;
-import dev.wirecord.schema.ArrayType;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.FieldType;
+import dev.wirecord.json.internal.JsonWriter;
 import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
-import dev.wirecord.type.Uuids;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.UUID;
 
 /**
  * Bodies of one message at one version as JSON, as kafka-clients writes it: members in the order of the schema, bytes in
@@ -39,12 +20,9 @@ import java.util.UUID;
  */
 public final class JsonDecoder {
 
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-
     private final MessageSchema message;
     private final int version;
-    private final RecordsForm records;
-    private final NumbersForm numbers;
+    private final JsonWriter writer;
 
     /**
      * A decoder that keeps the bytes of record batches.
@@ -73,8 +51,7 @@ public final class JsonDecoder {
         message.requireVersion(version);
         this.message = message;
         this.version = version;
-        this.records = records;
-        this.numbers = numbers;
+        this.writer = new JsonWriter(message, version, records == RecordsForm.SIZE, numbers == NumbersForm.NAME);
     }
 
     /**
@@ -103,67 +80,6 @@ public final class JsonDecoder {
 
     /** The JSON of values that have been read from a body; fields that they lack are left out. */
     public ObjectNode toJson(FieldValues values) {
-        return struct(message.body(), values);
-    }
-
-    private ObjectNode struct(StructSchema struct, FieldValues values) {
-        ObjectNode node = NODES.objectNode();
-        for (FieldSchema field : struct.fields()) {
-            if (isShown(field, values)) {
-                add(node, field, values.get(field.name()));
-            }
-        }
-        return node;
-    }
-
-    private boolean isShown(FieldSchema field, FieldValues values) {
-        if (!values.has(field.name())) {
-            return false;
-        }
-        return field.isPositional(version) || !FieldDefaults.isDefault(field, values.get(field.name()));
-    }
-
-    private void add(ObjectNode node, FieldSchema field, Object value) {
-        if (field.type() == ScalarType.RECORDS && records == RecordsForm.SIZE && value instanceof ByteBuffer bytes) {
-            node.set(JsonNames.sizeOf(field), IntNode.valueOf(bytes.remaining()));
-        } else {
-            JsonNode json = value == null ? NullNode.instance : value(field.type(), value);
-            node.set(
-                    JsonNames.of(field),
-                    numbers == NumbersForm.NAME ? NumberNames.toNames(message.name(), field, json) : json);
-        }
-    }
-
-    private JsonNode value(FieldType type, Object value) {
-        if (type instanceof StructSchema struct) {
-            return struct(struct, (FieldValues) value);
-        }
-        if (type instanceof ArrayType array) {
-            ArrayNode node = NODES.arrayNode();
-            ((List<?>) value).forEach(element -> node.add(value(array.element(), element)));
-            return node;
-        }
-        return scalar((ScalarType) type, value);
-    }
-
-    /** A value, typed as {@link FieldValues} says. */
-    static JsonNode scalar(ScalarType type, Object value) {
-        return switch (type) {
-            case BOOL -> BooleanNode.valueOf((Boolean) value);
-            case INT8 -> ShortNode.valueOf((Byte) value);
-            case INT16 -> ShortNode.valueOf((Short) value);
-            case UINT16, INT32 -> IntNode.valueOf((Integer) value);
-            case UINT32, INT64 -> LongNode.valueOf((Long) value);
-            case FLOAT64 -> DoubleNode.valueOf((Double) value);
-            case UUID -> TextNode.valueOf(Uuids.toBase64((UUID) value));
-            case STRING -> TextNode.valueOf((String) value);
-            case BYTES, RECORDS -> BinaryNode.valueOf(bytes((ByteBuffer) value));
-        };
-    }
-
-    private static byte[] bytes(ByteBuffer value) {
-        byte[] bytes = new byte[value.remaining()];
-        value.get(value.position(), bytes);
-        return bytes;
+        return writer.write(values);
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.json.internal.JsonReader;
+import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 
 /**
@@ -38,7 +40,11 @@ public final class JsonEncoder {
      * @throws JsonMismatchException when the JSON is no such message; it names the member at fault
      */
     public byte[] encode(JsonNode json) {
-        FieldValues values = new JsonReader(message, version, MissingFields.REFUSED).read(json);
-        return ValueWriter.write(message, version, values);
+        try {
+            FieldValues values = new JsonReader(message, version, MissingFields.REFUSED).read(json);
+            return ValueWriter.write(message, version, values);
+        } catch (dev.wirecord.json.internal.JsonMismatchException e) {
+            throw new JsonMismatchException(e);
+        }
     }
 }

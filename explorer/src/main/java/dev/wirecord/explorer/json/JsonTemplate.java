@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.JsonWriter;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -56,7 +58,7 @@ public final class JsonTemplate {
         }
         return hasBytes(type) || field.isNullByDefault()
                 ? TextNode.valueOf("")
-                : JsonDecoder.scalar(type, field.scalarDefault());
+                : JsonWriter.scalar(type, field.scalarDefault());
     }
 
     private JsonNode value(FieldType type) {
@@ -67,7 +69,7 @@ public final class JsonTemplate {
             return JsonNodeFactory.instance.arrayNode().add(value(array.element()));
         }
         ScalarType scalar = (ScalarType) type;
-        return hasBytes(scalar) ? TextNode.valueOf("") : JsonDecoder.scalar(scalar, DefaultValues.parse(scalar, null));
+        return hasBytes(scalar) ? TextNode.valueOf("") : JsonWriter.scalar(scalar, DefaultValues.parse(scalar, null));
     }
 
     private static boolean hasBytes(ScalarType type) {

@@ -1,8 +1,5 @@
 package dev.wirecord.explorer.json;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-
 /** A text that is not JSON. */
 public final class JsonTextException extends RuntimeException {
 
@@ -11,24 +8,10 @@ public final class JsonTextException extends RuntimeException {
     private final int line;
     private final int column;
 
-    JsonTextException(String reason, int line, int column) {
-        super("line " + line + ", column " + column + ": " + reason);
-        this.line = line;
-        this.column = column;
-    }
-
-    static JsonTextException of(JsonProcessingException error) {
-        JsonLocation place = error.getLocation();
-        // Jackson adds names of its own settings and classes, which help nobody who wrote the text.
-        String reason = error.getOriginalMessage()
-                .replaceAll("^Non-standard token '(.*?)'.*", "$1 is not a JSON number: write \"$1\", in quotes")
-                .replaceAll(", from `[^`]*`|: enable `[^`]*` to allow", "")
-                .replaceAll("maybe a \\(non-standard\\) comment\\?.*", "JSON has no comments")
-                .replaceAll("^Trailing token .*", "another value begins here, and one JSON value was expected")
-                .replaceAll("(?s)(?: \\(start marker| \\(bound as).*", "");
-        return place == null
-                ? new JsonTextException(reason, 1, 1)
-                : new JsonTextException(reason, place.getLineNr(), place.getColumnNr());
+    JsonTextException(dev.wirecord.json.internal.JsonTextException error) {
+        super(error.getMessage());
+        this.line = error.line();
+        this.column = error.column();
     }
 
     /** The line of the text, from 1. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
 import dev.wirecord.schema.ArrayType;

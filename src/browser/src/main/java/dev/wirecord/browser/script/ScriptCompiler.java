@@ -1,6 +1,7 @@
 package dev.wirecord.browser.script;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.json.internal.Enumerations;
 import gg.jte.TemplateOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +43,13 @@ public final class ScriptCompiler {
     public static void main(String[] arguments) throws IOException, TeaVMToolException {
         Path script = Path.of(arguments[0]);
         Path facts = Path.of(arguments[1]);
-        String sources =
-                Sources.digest(facts, ScriptCompiler.class, CodecRegistry.class, TemplateOutput.class, TeaVMTool.class);
+        String sources = Sources.digest(
+                facts,
+                ScriptCompiler.class,
+                CodecRegistry.class,
+                Enumerations.class,
+                TemplateOutput.class,
+                TeaVMTool.class);
         Path work = Files.createDirectories(Path.of(arguments[2]));
         Path known = work.resolve("sources");
         if (Files.exists(script)

@@ -1,17 +1,17 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.schema.FieldSchema;
 
 /** The names of JSON members. */
-final class JsonNames {
+public final class JsonNames {
 
     private static final String SIZE_SUFFIX = "SizeInBytes";
 
     private JsonNames() {}
 
     /** The member of a field, which is named as in the paths of errors. */
-    static String of(FieldSchema field) {
+    public static String of(FieldSchema field) {
         return FieldPaths.component(field.name());
     }
 

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.io.ByteWriter;

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 import dev.wirecord.schema.ScalarType;
 import java.util.Optional;

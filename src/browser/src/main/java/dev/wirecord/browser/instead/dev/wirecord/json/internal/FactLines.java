@@ -1,4 +1,4 @@
-package dev.wirecord.browser.instead.dev.wirecord.explorer.facts;
+package dev.wirecord.browser.instead.dev.wirecord.json.internal;
 
 import java.util.List;
 import org.teavm.jso.JSBody;
@@ -8,7 +8,7 @@ public final class FactLines {
 
     private FactLines() {}
 
-    public static List<String> of(String file) {
+    public static List<String> of(Class<?> owner, String file) {
         return List.of(enumerations().split("\n"));
     }
 

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explain.FieldDefaults;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Reads JSON as the values of a message at a version, or says what is wrong with it. */
-final class JsonReader {
+public final class JsonReader {
 
     private final MessageSchema message;
     private final int version;
@@ -30,19 +30,19 @@ final class JsonReader {
 
     private boolean hasDropped;
 
-    JsonReader(MessageSchema message, int version, MissingFields missing) {
+    public JsonReader(MessageSchema message, int version, MissingFields missing) {
         this.message = message;
         this.version = version;
         this.missing = missing;
     }
 
     /** The values; those of fields that the version lacks are among them. */
-    FieldValues read(JsonNode json) {
+    public FieldValues read(JsonNode json) {
         return struct(message.body(), json, JsonPath.ROOT, () -> "");
     }
 
     /** Whether the version has no place for something that was read. */
-    boolean hasDropped() {
+    public boolean hasDropped() {
         return hasDropped;
     }
 

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 /**
  * A place in a JSON value, such as {@code topics[3].partitions[0].partitionIndex}.

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.facts;
+package dev.wirecord.json.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,13 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads the files beside these classes. */
-final class FactLines {
+/** Reads text resources. The browser script replaces this class. */
+public final class FactLines {
 
     private FactLines() {}
 
-    static List<String> of(String file) {
-        try (InputStream in = Objects.requireNonNull(FactLines.class.getResourceAsStream(file), file)) {
+    /** Returns the lines of a resource in the package of {@code owner}. */
+    public static List<String> of(Class<?> owner, String file) {
+        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(file), file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,6 @@
-package dev.wirecord.explorer.json;
+package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.wirecord.explorer.names.NearestNames;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;

@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.names;
+package dev.wirecord.json.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,2 +1,0 @@
-/** Tests of names that people type. */
-package dev.wirecord.explorer.names;

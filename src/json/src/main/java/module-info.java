@@ -1,0 +1,6 @@
+/** Converts messages to and from the JSON format of Kafka's converters. */
+module dev.wirecord.json {
+    requires transitive dev.wirecord.runtime;
+    requires com.fasterxml.jackson.databind;
+    requires static org.jspecify;
+}
