@@ -17,8 +17,7 @@ public final class JsonTextException extends RuntimeException {
         this.column = column;
     }
 
-    static JsonTextException of(JsonProcessingException error) {
-        JsonLocation place = error.getLocation();
+    static JsonTextException of(JsonProcessingException error, JsonLocation place) {
         // Jackson adds names of its own settings and classes, which help nobody who wrote the text.
         String reason = error.getOriginalMessage()
                 .replaceAll("^Non-standard token '(.*?)'.*", "$1 is not a JSON number: write \"$1\", in quotes")
@@ -26,9 +25,7 @@ public final class JsonTextException extends RuntimeException {
                 .replaceAll("maybe a \\(non-standard\\) comment\\?.*", "JSON has no comments")
                 .replaceAll("^Trailing token .*", "another value begins here, and one JSON value was expected")
                 .replaceAll("(?s)(?: \\(start marker| \\(bound as).*", "");
-        return place == null
-                ? new JsonTextException(reason, 1, 1)
-                : new JsonTextException(reason, place.getLineNr(), place.getColumnNr());
+        return new JsonTextException(reason, place.getLineNr(), place.getColumnNr());
     }
 
     /** The line of the text, from 1. */

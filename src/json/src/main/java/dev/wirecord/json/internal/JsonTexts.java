@@ -1,8 +1,10 @@
 package dev.wirecord.json.internal;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -19,7 +21,14 @@ import java.io.UncheckedIOException;
 /** JSON as text. */
 public final class JsonTexts {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    // Jackson's default limit rejects base64 of more than 15 MB. The text is already in memory, so it protects nothing.
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .nodeFactory(new FiniteNumbers())
@@ -52,8 +61,6 @@ public final class JsonTexts {
         String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         try (JsonParser parser = MAPPER.createParser(unmarked)) {
             return parse(parser);
-        } catch (JsonProcessingException e) {
-            throw JsonTextException.of(e);
         } catch (IOException e) {
             throw new UncheckedIOException("a text in memory can be read", e);
         }
@@ -65,6 +72,9 @@ public final class JsonTexts {
                 throw new JsonTextException("the text is empty, and has no JSON", 1, 1);
             }
             return MAPPER.readerFor(JsonNode.class).readValue(parser);
+        } catch (JsonProcessingException e) {
+            // An exceeded limit, such as the nesting depth, has no location of its own.
+            throw JsonTextException.of(e, e.getLocation() == null ? parser.currentTokenLocation() : e.getLocation());
         } catch (ArithmeticException e) {
             JsonLocation place = parser.currentTokenLocation();
             throw new JsonTextException(e.getMessage(), place.getLineNr(), place.getColumnNr());
