@@ -30,7 +30,7 @@ final class KnownMembers {
 
     /** The first member of an object that is none of them. */
     Optional<String> firstUnknown(JsonNode json) {
-        return json.propertyStream()
+        return json.properties().stream()
                 .map(Map.Entry::getKey)
                 .filter(name -> !names.contains(name))
                 .findFirst();
@@ -54,7 +54,7 @@ final class KnownMembers {
     }
 
     private Optional<String> inside(JsonNode json, String path, int depth) {
-        return json.propertyStream()
+        return json.properties().stream()
                 .filter(member ->
                         !member.getValue().isEmpty() && member.getValue().isObject())
                 .map(member -> {
