@@ -81,6 +81,11 @@ public final class JsonTexts {
         }
     }
 
+    /** Writes JSON on one line, with invisible characters escaped. */
+    public static String printCompact(JsonNode json) {
+        return VisibleText.ofJson(json.toString());
+    }
+
     /** Writes JSON over several lines, indented by two spaces, without a line feed behind it and with all letters visible. */
     public static String print(JsonNode json) {
         Separators separators = Separators.createDefaultInstance()
