@@ -182,10 +182,7 @@ public abstract class MessageCodec<T> {
      */
     public final byte[] encodeWithVersion(T value, int version) {
         requireVersion(version);
-        ByteWriter out = new ByteWriter();
-        out.writeInt16((short) version);
-        writeBody(out, value, version);
-        return out.toByteArray();
+        return PooledWriter.encode(this, value, version, /* withVersion= */ true);
     }
 
     /**

@@ -48,9 +48,7 @@ public final class VersionedCodec<T> {
      * @throws InvalidValueException when no version can carry them
      */
     public byte[] encode(T message) {
-        ByteWriter out = new ByteWriter();
-        codec.writeBody(out, message, version);
-        return out.toByteArray();
+        return PooledWriter.encode(codec, message, version, /* withVersion= */ false);
     }
 
     /**
