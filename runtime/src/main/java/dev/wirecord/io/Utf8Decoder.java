@@ -1,5 +1,7 @@
 package dev.wirecord.io;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * Decodes strings. Most are ASCII and as long as names are, for which {@link #isAsciiName} and {@link #decodeAscii} are
  * small enough to become a part of their caller. {@link #read} is for all others.
@@ -9,6 +11,9 @@ final class Utf8Decoder {
     private static final int MALFORMED = -1;
 
     private static final long NOT_ASCII = 0x8080808080808080L;
+
+    /** The length from which the JDK's vectorized decoder is faster. */
+    private static final int LONG_TEXT = 128;
 
     private Utf8Decoder() {}
 
@@ -43,6 +48,13 @@ final class Utf8Decoder {
     static String read(Input in, int length) {
         int offset = in.takeString(length);
         byte[] bytes = in.buffer;
+        if (length >= LONG_TEXT) {
+            String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
+            // The JDK replaces malformed input with U+FFFD. The loop below tells that from a real U+FFFD.
+            if (text.indexOf(0xfffd) < 0) {
+                return text;
+            }
+        }
         if (isAscii(bytes, offset, length)) {
             return decodeAscii(bytes, offset, length);
         }

@@ -65,6 +65,23 @@ class Utf8DecoderTest {
         assertEquals(string, read(bytes, 1, utf8.length));
     }
 
+    @Test
+    void longTextKeepsARealReplacementCharacter() {
+        String string = "a".repeat(200) + "\ufffd";
+        assertEquals(string, read(string.getBytes(StandardCharsets.UTF_8), 0, 203));
+    }
+
+    @Test
+    void longTextIsValidated() {
+        // A lone continuation, an overlong form, a surrogate, a code point above U+10FFFF and a truncated character.
+        for (String malformed : new String[] {"80", "c080", "eda080", "f4908080", "e282"}) {
+            for (int length = 120; length <= 135; length++) {
+                byte[] bytes = HexFormat.of().parseHex("61".repeat(length) + malformed);
+                assertNull(read(bytes, 0, bytes.length), malformed + " after " + length);
+            }
+        }
+    }
+
     /** The bytes behind the string would make its last character whole. */
     @Test
     void aStringThatEndsBeforeTheArray() {
