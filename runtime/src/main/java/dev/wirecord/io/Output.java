@@ -35,6 +35,9 @@ public abstract sealed class Output permits ByteWriter {
     // Whether the next string probably is not ASCII, as the last one was not. ASCII is quicker by way of an array.
     private boolean expectsNonAscii;
 
+    // Null until the first long string.
+    private TextEncoder textEncoder;
+
     private boolean looksForNulls;
 
     private boolean refusesDrops;
@@ -250,6 +253,9 @@ public abstract sealed class Output permits ByteWriter {
             setInt16(at, (short) (end - at - 2));
             return end;
         }
+        if (value.length() >= TextEncoder.MIN_CHARS) {
+            return putText(at, value, /* compact= */ false);
+        }
         byte[] utf8 = utf8(value);
         return putRaw(putInt16(at, (short) utf8.length), utf8, 0, utf8.length);
     }
@@ -275,6 +281,9 @@ public abstract sealed class Output permits ByteWriter {
             buffer[at] = (byte) (end - at);
             return end;
         }
+        if (value.length() >= TextEncoder.MIN_CHARS) {
+            return putText(at, value, /* compact= */ true);
+        }
         byte[] utf8 = utf8(value);
         int length = utf8.length;
         if (length >= 0x7f) {
@@ -295,6 +304,28 @@ public abstract sealed class Output permits ByteWriter {
         if (value == null) {
             throw InvalidValueException.unnamedNull("a string");
         }
+    }
+
+    /** Puts a long string, whose length takes two bytes, or three if it is compact and above 16,382. */
+    private int putText(int at, String value, boolean compact) {
+
+        if (textEncoder == null) {
+            textEncoder = new TextEncoder();
+        }
+        // After a failure, the last written byte identifies the field, so a rejected string must leave none behind.
+        int length = looksForNulls ? -1 : textEncoder.put(value, buffer, at + 2);
+        if (length < 0) {
+            byte[] utf8 = utf8(value);
+            return putRaw(putStringLength(at, utf8.length, compact), utf8, 0, utf8.length);
+        }
+        if (compact && Varints.sizeOf(length + 1) > 2) {
+            putRaw(at + 3, buffer, at + 2, length);
+        }
+        return putStringLength(at, length, compact) + length;
+    }
+
+    private int putStringLength(int at, int length, boolean compact) {
+        return compact ? putCompactLength(at, length) : putInt16(at, (short) length);
     }
 
     private int putNonAscii(int at, String value) {
