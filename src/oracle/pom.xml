@@ -24,6 +24,10 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-runtime</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-testing</artifactId>
+    </dependency>
     <!-- Reached by reflection only, so that another version of it can stand behind another class loader. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

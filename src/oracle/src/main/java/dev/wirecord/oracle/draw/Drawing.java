@@ -8,6 +8,8 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.testing.random.Chance;
+import dev.wirecord.testing.random.RandomScalars;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +72,8 @@ final class Drawing {
         if (type instanceof StructSchema struct) {
             return struct(struct);
         }
-        return scalars.draw((ScalarType) type, budget > BUDGET / 2);
+        Object scalar = scalars.draw((ScalarType) type, budget > BUDGET / 2);
+        return scalar instanceof byte[] bytes ? Bytes.of(bytes) : scalar;
     }
 
     private List<Object> array(FieldType element) {

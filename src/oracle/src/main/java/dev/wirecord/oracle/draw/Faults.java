@@ -6,6 +6,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.testing.random.Chance;
 
 /** What can be wrong with a value. */
 final class Faults {

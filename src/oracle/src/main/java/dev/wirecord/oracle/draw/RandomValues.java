@@ -2,6 +2,9 @@ package dev.wirecord.oracle.draw;
 
 import dev.wirecord.oracle.value.StructValue;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.testing.random.Chance;
+import dev.wirecord.testing.random.RandomScalars;
+import dev.wirecord.testing.random.RandomStrings;
 import java.util.Random;
 
 /**

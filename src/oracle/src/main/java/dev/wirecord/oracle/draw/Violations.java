@@ -2,6 +2,7 @@ package dev.wirecord.oracle.draw;
 
 import dev.wirecord.oracle.value.StructValue;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.testing.random.Chance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package dev.wirecord.oracle.draw;
+package dev.wirecord.testing.random;
 
 /** Strings of every width of UTF-8, short as a rule, and sometimes as long as the point where a length grows a byte. */
-final class RandomStrings {
+public final class RandomStrings {
 
     /** One to four bytes in UTF-8, with the first and last character of each width, and the replacement character. */
     private static final String[] CHARACTERS = {
@@ -29,7 +29,7 @@ final class RandomStrings {
     private final Chance chance;
     private final boolean unpairedSurrogates;
 
-    RandomStrings(Chance chance, boolean unpairedSurrogates) {
+    public RandomStrings(Chance chance, boolean unpairedSurrogates) {
         this.chance = chance;
         this.unpairedSurrogates = unpairedSurrogates;
     }

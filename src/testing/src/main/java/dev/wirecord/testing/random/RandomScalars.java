@@ -1,12 +1,11 @@
-package dev.wirecord.oracle.draw;
+package dev.wirecord.testing.random;
 
-import dev.wirecord.oracle.value.Bytes;
 import dev.wirecord.schema.ScalarType;
 import java.util.List;
 import java.util.UUID;
 
 /** Values of the types without parts: small ones, extremes, and any at all. */
-final class RandomScalars {
+public final class RandomScalars {
 
     private static final List<Double> DOUBLES = List.of(
             0.0,
@@ -24,7 +23,7 @@ final class RandomScalars {
     private final Chance chance;
     private final RandomStrings strings;
 
-    RandomScalars(Chance chance, RandomStrings strings) {
+    public RandomScalars(Chance chance, RandomStrings strings) {
         this.chance = chance;
         this.strings = strings;
     }
@@ -34,7 +33,7 @@ final class RandomScalars {
      *
      * @param roomForLong whether it may take thousands of bytes
      */
-    Object draw(ScalarType type, boolean roomForLong) {
+    public Object draw(ScalarType type, boolean roomForLong) {
         return switch (type) {
             case BOOL -> chance.permille(500);
             case INT8 -> (byte) signed(8);
@@ -46,7 +45,7 @@ final class RandomScalars {
             case FLOAT64 -> chance.permille(700) ? chance.of(DOUBLES) : Double.longBitsToDouble(chance.bits());
             case UUID -> uuid();
             case STRING -> strings.draw(roomForLong);
-            case BYTES, RECORDS -> Bytes.of(chance.bytes(length(roomForLong)));
+            case BYTES, RECORDS -> chance.bytes(length(roomForLong));
         };
     }
 
