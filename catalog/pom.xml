@@ -45,6 +45,11 @@
       <artifactId>wirecord-oracle</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Whose records, written by hand, are held against the imported schemas. -->
     <dependency>
       <groupId>dev.wirecord</groupId>

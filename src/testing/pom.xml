@@ -25,5 +25,40 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-annotations</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- A test compiles a named module. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <type>pom</type>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Tests compile on the class path, where they also run. -->
+          <useModulePath>false</useModulePath>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>dev.wirecord</groupId>
+              <artifactId>wirecord-processor</artifactId>
+              <version>${project.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

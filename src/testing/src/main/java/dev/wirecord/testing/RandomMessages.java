@@ -1,0 +1,145 @@
+package dev.wirecord.testing;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.DefaultValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.testing.random.Chance;
+import dev.wirecord.testing.random.RandomScalars;
+import dev.wirecord.testing.random.RandomStrings;
+import dev.wirecord.walk.FieldHints;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Generates the wire values of one message version from its schema. Every other message has only small positive numbers
+ * and short words, because a record with several validated fields would reject nearly all messages with edge cases.
+ */
+final class RandomMessages {
+
+    // Bounds the size of messages with deeply nested arrays.
+    private static final int VALUE_BUDGET = 200;
+    private static final List<KafkaError> ERRORS = List.of(KafkaError.values());
+
+    private final MessageSchema schema;
+    private final int version;
+    private final Chance chance;
+    private final RandomScalars scalars;
+    private boolean edgeCases = true;
+    private int budget;
+
+    RandomMessages(MessageSchema schema, int version, long seed) {
+        this.schema = schema;
+        this.version = version;
+        // Each version has its own sequence, so that adding a version does not change the values of the others.
+        this.chance = new Chance(new Random(new Random(seed).nextLong() + version));
+        this.scalars = new RandomScalars(chance, new RandomStrings(chance, false));
+    }
+
+    FieldValues next() {
+        edgeCases = !edgeCases;
+        budget = VALUE_BUDGET;
+        return struct(schema.body());
+    }
+
+    private FieldValues struct(StructSchema struct) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        SortedMap<Integer, ByteBuffer> unknownTags = new TreeMap<>();
+        List<FieldSchema> cases =
+                struct.fields().stream().filter(FieldHints::isCase).toList();
+        if (!cases.isEmpty()) {
+            FieldSchema chosen = chance.of(cases);
+            return new FieldValues(Map.of(chosen.name(), value(chosen, chosen.type())), unknownTags);
+        }
+        for (FieldSchema field : struct.fields()) {
+            if (field.isNullable(version) && chance.permille(200)) {
+                values.put(field.name(), null);
+            } else if (field.isPresent(version) && !keepsDefault(field)) {
+                values.put(field.name(), value(field, field.type()));
+            }
+        }
+        if (edgeCases && chance.permille(100)) {
+            unknownTags.put(struct.tagCount() + chance.below(200), ByteBuffer.wrap(chance.bytes(chance.below(5))));
+        }
+        return new FieldValues(values, unknownTags);
+    }
+
+    private boolean keepsDefault(FieldSchema field) {
+        return edgeCases && chance.permille(150) && !FieldHints.needsValue(field, version);
+    }
+
+    private Object value(FieldSchema field, FieldType type) {
+        budget--;
+        if (type instanceof StructSchema struct) {
+            return struct(struct);
+        }
+        if (type instanceof ArrayType array) {
+            return array(field, array.element());
+        }
+        if (FieldHints.isEnum(field)) {
+            return FieldHints.enumCode(
+                    field, chance.of(List.copyOf(FieldHints.enumNames(field).keySet())));
+        }
+        if (FieldHints.isKafkaError(field)) {
+            return chance.of(ERRORS).code();
+        }
+        Object scalar = edgeCases ? scalars.draw((ScalarType) type, budget > 0) : ordinary((ScalarType) type);
+        return scalar instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : scalar;
+    }
+
+    private List<Object> array(FieldSchema field, FieldType element) {
+        // The schema does not tell a set from a list, so duplicates are rare.
+        boolean allowsDuplicates = edgeCases && chance.permille(100);
+        boolean isMap = element instanceof StructSchema struct && FieldHints.isMapEntry(struct);
+        Set<Object> keys = new HashSet<>();
+        List<Object> elements = new ArrayList<>();
+        for (int left = arraySize(); left > 0; left--) {
+            Object value = value(field, element);
+            if (keys.add(isMap ? ((FieldValues) value).get("Key") : value) || allowsDuplicates) {
+                elements.add(value);
+            }
+        }
+        return elements;
+    }
+
+    private int arraySize() {
+        if (budget < 0) {
+            return chance.below(2);
+        }
+        // From 127 elements on, a compact length takes two bytes.
+        return edgeCases && chance.permille(10) ? 130 : chance.of(0, 1, 1, 2, 3);
+    }
+
+    private Object ordinary(ScalarType type) {
+        return switch (type) {
+            case INT8, INT16, UINT16, INT32, UINT32, INT64, FLOAT64 ->
+                DefaultValues.parse(type, String.valueOf(1 + chance.below(chance.of(9, 99))));
+            case STRING -> word();
+            case BYTES -> chance.bytes(1 + chance.below(16));
+            case BOOL, UUID, RECORDS -> scalars.draw(type, false);
+        };
+    }
+
+    private String word() {
+        int first = chance.of('a', 'a', 'A');
+        StringBuilder word = new StringBuilder();
+        for (int left = 1 + chance.below(8); left > 0; left--) {
+            word.append((char) (first + chance.below(26)));
+        }
+        return word.toString();
+    }
+}
