@@ -87,7 +87,11 @@ public final class OpeningProcessor extends AbstractProcessor {
     @Override
     public Set<String> getSupportedOptions() {
         return Set.of(
-                ProviderProcessor.PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, SchemasProcessor.SCHEMAS_OPTION);
+                ProviderProcessor.PROVIDER_OPTION,
+                LockOptions.FILE,
+                LockOptions.MODE,
+                SchemasProcessor.SCHEMAS_OPTION,
+                ExportSession.OPTION);
     }
 
     @Override

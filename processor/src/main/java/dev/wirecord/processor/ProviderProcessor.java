@@ -51,10 +51,10 @@ public final class ProviderProcessor extends AbstractProcessor {
     private final List<ClassName> providers = new ArrayList<>();
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::hasPartOf);
-    private boolean isClean = true;
     private ClassOutput output;
     private MessageIndex index;
     private LockSession lock;
+    private ExportSession export;
 
     /** For the compiler, which makes the instance itself. */
     public ProviderProcessor() {}
@@ -68,7 +68,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE);
+        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, ExportSession.OPTION);
     }
 
     @Override
@@ -81,8 +81,10 @@ public final class ProviderProcessor extends AbstractProcessor {
         compiled.add(round);
         if (lock == null) {
             lock = new LockSession(processingEnv, compiled, reporter);
+            export = new ExportSession(processingEnv, compiled, reporter);
         }
         lock.add(round);
+        export.add(round);
         int before = messages.size();
         round.getElementsAnnotatedWith(KafkaMessage.class).stream()
                 .map(Element::toString)
@@ -92,7 +94,8 @@ public final class ProviderProcessor extends AbstractProcessor {
         // New messages may bring more with the next round, and codecs written in this one are seen in the next. What is
         // written in the round after that is still compiled by javac, in the last it is not. A message that comes later
         // yet gets a provider beside the first.
-        if (messages.size() == before && messages.size() > listed.size() && isClean && !round.processingOver()) {
+        boolean isSettled = messages.size() == before && messages.size() > listed.size();
+        if (isSettled && reporter.isClean() && !round.processingOver()) {
             List<ListedMessage> found = readMessages();
             if (found.stream().noneMatch(ListedMessage::isPending)) {
                 writeProvider(found.stream().filter(ListedMessage::isComplete).toList());
@@ -101,6 +104,7 @@ public final class ProviderProcessor extends AbstractProcessor {
         }
         if (round.processingOver()) {
             finish(round.errorRaised());
+            export.finish(round.errorRaised());
         }
         return isClosing() && !OtherProcessors.exist();
     }
@@ -132,11 +136,12 @@ public final class ProviderProcessor extends AbstractProcessor {
                 complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
         List<ListedMessage> earlier = earlier(complete);
         lock.check(complete, earlier, output, diagnostics);
+        export.check(complete, earlier, output, diagnostics);
         print(diagnostics);
         List<ListedMessage> added = complete.stream()
                 .filter(message -> !listed.contains(message.type().toString()))
                 .toList();
-        if (added.isEmpty() || !isClean) {
+        if (added.isEmpty() || !reporter.isClean()) {
             return;
         }
         List<ListedMessage> all = providers.isEmpty() ? sorted(added, earlier) : added;
@@ -191,7 +196,6 @@ public final class ProviderProcessor extends AbstractProcessor {
     }
 
     private void print(Diagnostics diagnostics) {
-        isClean &= diagnostics.isClean();
         reporter.print(diagnostics, processingEnv.getMessager());
     }
 

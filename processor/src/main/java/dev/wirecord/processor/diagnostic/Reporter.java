@@ -41,6 +41,11 @@ public final class Reporter {
         }
     }
 
+    /** Returns whether no error has been printed. */
+    public boolean isClean() {
+        return printed.stream().noneMatch(one -> one.kind() == Kind.ERROR);
+    }
+
     /** The text, with the record where the place in a schema would be. */
     private static String named(Diagnostics.Found one) {
         Element record = one.anchor().element();
