@@ -2,6 +2,7 @@ package dev.wirecord.explorer;
 
 import dev.wirecord.explorer.command.ApisCommand;
 import dev.wirecord.explorer.command.ArgumentLetters;
+import dev.wirecord.explorer.command.ClassPathOption;
 import dev.wirecord.explorer.command.CompletionCommand;
 import dev.wirecord.explorer.command.DecodeCommand;
 import dev.wirecord.explorer.command.EncodeCommand;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Mixin;
 
 /** The {@code wirecord} command. */
 @Command(
@@ -69,6 +71,9 @@ import picocli.CommandLine.HelpCommand;
         })
 public final class Wirecord {
 
+    @Mixin
+    private ClassPathOption classPath = new ClassPathOption();
+
     private Wirecord() {}
 
     /** Runs the command and exits with its code. */
@@ -100,7 +105,9 @@ public final class Wirecord {
     /** The command, ready to run with arguments. */
     public static CommandLine commandLine() {
         ShortErrors errors = new ShortErrors();
-        return new CommandLine(new Wirecord())
+        Wirecord command = new Wirecord();
+        return new CommandLine(command)
+                .setExecutionStrategy(command.classPath)
                 .registerConverter(Path.class, new PathConverter())
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)

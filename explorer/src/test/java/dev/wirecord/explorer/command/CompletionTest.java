@@ -48,6 +48,13 @@ class CompletionTest {
     }
 
     @Test
+    void completesTheClassPathOption() throws IOException {
+        assertEquals("--class-path", complete("--cl"));
+        assertEquals("--class-path", complete("explain", "--cl"));
+        assertEquals("HeartbeatRequest", complete("-cp", "shop.jar", "schema", "HeartbeatReq"));
+    }
+
+    @Test
     void completesVersionsAndReleases() throws IOException {
         assertEquals("latest", complete("encode", "Heartbeat", "--version", "la"));
         assertEquals("0.10.2 0.11", complete("apis", "--kafka", "=", "0."));
