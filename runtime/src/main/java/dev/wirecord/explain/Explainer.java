@@ -12,6 +12,7 @@ import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Explains bytes: what they are as a message, part by part. Bytes that are no such message are explained as far as they
@@ -53,7 +54,9 @@ public final class Explainer {
                 Objects.requireNonNull(profile, "profile"),
                 Objects.requireNonNull(limits, "limits"),
                 Objects.requireNonNull(decompression, "decompression"),
-                Integer.MAX_VALUE));
+                Integer.MAX_VALUE,
+                topic -> Optional.empty(),
+                topic -> Optional.empty()));
     }
 
     private Explainer(Settings settings) {
@@ -73,6 +76,24 @@ public final class Explainer {
             throw new IllegalArgumentException(elements + " elements are too few to show where a list begins and ends");
         }
         return new Explainer(settings.withAtEachEnd(elements));
+    }
+
+    /**
+     * Returns an explainer that decodes record keys and values in the encoding of {@link
+     * dev.wirecord.codec.MessageCodec#encodeWithVersion}. Both functions receive the topic name, or the topic id in
+     * Kafka's base64 form if the message has no name. They must be thread-safe if the explainer is shared.
+     *
+     * <p>A key or value that does not match its schema is not a failure of its batch. Its node keeps the raw bytes and has
+     * an empty {@link NodeKind#PART} child named {@code decodeError}, whose note is the reason. For such a record, {@link
+     * #key} and {@link #value} return a tree without fields, with the reason as its {@link MessageTree#failure}.
+     *
+     * @param keys returns the schema of a topic's keys, if there is one
+     * @param values returns the schema of a topic's values, if there is one
+     */
+    public Explainer withRecordSchemas(
+            Function<String, Optional<MessageSchema>> keys, Function<String, Optional<MessageSchema>> values) {
+        return new Explainer(settings.withRecordSchemas(
+                Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values")));
     }
 
     /**
@@ -142,6 +163,7 @@ public final class Explainer {
      *
      * @param topic the name of its topic, which may be empty; for control records it does not matter
      * @return nothing when the key is null or something else
+     * @see #withRecordSchemas
      */
     public Optional<MessageTree> key(Record record, String topic) {
         return new RecordsExplanation(settings, topic).key(record);
@@ -152,6 +174,7 @@ public final class Explainer {
      *
      * @param topic the name of its topic, which may be empty; for control records it does not matter
      * @return nothing when the value is null or something else
+     * @see #withRecordSchemas
      */
     public Optional<MessageTree> value(Record record, String topic) {
         return new RecordsExplanation(settings, topic).value(record);

@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 import java.util.Set;
 
@@ -69,7 +70,10 @@ final class Insides {
         int start = end - data.remaining();
         NodeKind kind = field.kind;
         if (kind == NodeKind.RECORDS && beginsWithABatch(field)) {
-            RecordContents contents = RecordContents.ofTopic(field.before(TOPIC), known());
+            Object topic = field.before(TOPIC);
+            // A custom value can hold batches of its own topic, which would let the input decide the recursion depth.
+            RecordContents contents =
+                    field.isInNestedMessage() ? RecordContents.ofTopic(topic, known()) : settings.contentsOf(topic);
             new BatchesWalk(this, tree, contents).run(start, end);
         } else if (kind == NodeKind.FIELD) {
             explain(tree, carried.find(field, strict.between(start, end)), start, end);
@@ -94,5 +98,10 @@ final class Insides {
         }
         message.explain(strict.between(start, end), tree);
         return true;
+    }
+
+    /** Shows why the bytes are not the version-prefixed message of that schema. */
+    Failure decodeError(TreeBuilder tree, MessageSchema schema, int start, int end) {
+        return DecodeError.add(tree, schema, strict.between(start, end));
     }
 }

@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.record.ControlType;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.walk.LengthPrefix;
 import java.nio.ByteBuffer;
 
@@ -28,7 +29,7 @@ final class KeyValueWalk {
         if (key != null) {
             keyEnd = in.offset();
             keyStart = keyEnd - key.remaining();
-            show(contents.key(keyReader()), key, keyStart, keyEnd);
+            show(contents.key(keyReader()), contents.keySchema(), key, keyStart, keyEnd);
         }
         tree.end(in.offset());
     }
@@ -38,7 +39,7 @@ final class KeyValueWalk {
         if (value != null) {
             int end = in.offset();
             int start = end - value.remaining();
-            show(contents.value(keyReader(), insides.reader(start, end)), value, start, end);
+            show(contents.value(keyReader(), insides.reader(start, end)), contents.valueSchema(), value, start, end);
         }
         tree.end(in.offset());
     }
@@ -52,9 +53,12 @@ final class KeyValueWalk {
         return ControlRecords.typeOf(keyReader());
     }
 
-    private void show(NestedMessage message, ByteBuffer bytes, int start, int end) {
+    private void show(NestedMessage message, MessageSchema declared, ByteBuffer bytes, int start, int end) {
         if (!insides.explain(tree, message, start, end)) {
             tree.current().note = ValueText.readable(bytes);
+            if (declared != null) {
+                insides.decodeError(tree, declared, start, end);
+            }
         }
     }
 }

@@ -83,6 +83,10 @@ final class OpenNode {
         return null;
     }
 
+    boolean isInNestedMessage() {
+        return kind == NodeKind.NESTED_MESSAGE || (parent != null && parent.isInNestedMessage());
+    }
+
     private boolean isMessage() {
         return kind == NodeKind.BODY || kind == NodeKind.NESTED_MESSAGE;
     }

@@ -1,6 +1,8 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.schema.MessageSchema;
+import org.jspecify.annotations.Nullable;
 
 /** What keys and values of records are. Where it is nothing that is known, the answer is null. */
 interface RecordContents {
@@ -27,6 +29,16 @@ interface RecordContents {
      * @param key the key, null when there is none
      */
     NestedMessage value(ByteReader key, ByteReader value);
+
+    /** Returns the schema that the caller declared for all keys, or null. */
+    default @Nullable MessageSchema keySchema() {
+        return null;
+    }
+
+    /** Returns the schema that the caller declared for all values, or null. */
+    default @Nullable MessageSchema valueSchema() {
+        return null;
+    }
 
     /**
      * The contents of the records of a topic.

@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.record.Record;
+import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ final class RecordsExplanation {
 
     RecordsExplanation(Settings settings, String topic) {
         this.settings = settings;
-        this.ofTopic = RecordContents.ofTopic(topic, settings.known());
+        this.ofTopic = settings.contentsOf(topic);
     }
 
     MessageTree batches(ByteBuffer batches) {
@@ -33,14 +34,17 @@ final class RecordsExplanation {
         RecordContents contents = contents(record);
         return contents == RecordContents.ANYTHING || record.key() == null
                 ? Optional.empty()
-                : explain(contents.key(reader(record.key())), record.key());
+                : explain(contents.key(reader(record.key())), contents.keySchema(), record.key());
     }
 
     Optional<MessageTree> value(Record record) {
         RecordContents contents = contents(record);
         return contents == RecordContents.ANYTHING || record.value() == null
                 ? Optional.empty()
-                : explain(contents.value(reader(record.key()), reader(record.value())), record.value());
+                : explain(
+                        contents.value(reader(record.key()), reader(record.value())),
+                        contents.valueSchema(),
+                        record.value());
     }
 
     private RecordContents contents(Record record) {
@@ -51,16 +55,24 @@ final class RecordsExplanation {
         return bytes == null ? null : ByteReader.of(bytes);
     }
 
-    private Optional<MessageTree> explain(NestedMessage message, ByteBuffer content) {
-        if (message == null) {
+    private Optional<MessageTree> explain(
+            @Nullable NestedMessage message, @Nullable MessageSchema declared, ByteBuffer content) {
+        if (message == null && declared == null) {
             return Optional.empty();
         }
         ByteBuffer bytes = FrameExplanation.overArray(content);
         Insides insides = insides(bytes);
         TreeBuilder tree = new TreeBuilder(insides);
-        return insides.explain(tree, message, 0, bytes.limit())
-                ? Optional.of(new MessageTree(tree.root(), bytes, message.schema(), message.version(), null))
-                : Optional.empty();
+        if (message != null && insides.explain(tree, message, 0, bytes.limit())) {
+            return Optional.of(new MessageTree(tree.root(), bytes, message.schema(), message.version(), null));
+        }
+        if (declared == null) {
+            return Optional.empty();
+        }
+        tree.section(NodeKind.NESTED_MESSAGE, declared.name(), "", "", 0);
+        Failure failure = insides.decodeError(tree, declared, 0, bytes.limit());
+        tree.end(bytes.limit());
+        return Optional.of(new MessageTree(tree.root(), bytes, null, 0, failure));
     }
 
     private Insides insides(ByteBuffer bytes) {
