@@ -1,9 +1,10 @@
 @import dev.wirecord.explorer.site.ComparisonPage
 @param ComparisonPage page
+@param boolean custom = false
 !{var subject = page.subject();}
 !{var versions = subject.versions();}
-@template.layout(title = subject.name() + ", versions compared", description = "What changed between the versions of " + subject.name() + ".", content = @`
-<p class="crumb"><a href="index.html">${subject.isApi() ? "All Kafka APIs" : "All messages"}</a></p>
+@template.layout(custom = custom, title = subject.name() + ", versions compared", description = "What changed between the versions of " + subject.name() + ".", content = @`
+<p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">versions compared</span></h1>
 <nav class="versions" aria-label="Versions">
 <ol>

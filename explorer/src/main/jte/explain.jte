@@ -1,7 +1,8 @@
 @import dev.wirecord.explorer.site.ExplainPage
 @param ExplainPage page
 @param boolean live
-@template.layout(title = "Explain bytes", description = "Paste a message and see what each byte is.", head = live ? null : @`
+@param boolean custom = false
+@template.layout(custom = custom, title = "Explain bytes", description = "Paste a message and see what each byte is.", head = live ? null : @`
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' file:; style-src 'self' file:; img-src 'self' file:; base-uri 'none'; form-action 'none'">
 <script src="assets/schemas.js" defer></script>
 <script src="assets/explainer.js" defer></script>
@@ -10,6 +11,9 @@
 <h1>Explain bytes</h1>
 @if(!live)
 <p class="lead">Paste messages as hex, a dump, a literal or a line of a log, and see what each byte is. The bytes stay in your browser.</p>
+@if(custom)
+<p>A record key or value starts with a two-byte version. Enter that number as the version, and paste the remaining bytes as the body.</p>
+@endif
 <noscript><p class="failure">This page explains bytes in the browser, with a script, and scripts are off. <code>wirecord serve</code> has the same page without scripts, and <code>wirecord explain</code> explains bytes in a terminal.</p></noscript>
 @elseif(page.views().isEmpty())
 <p class="lead">Paste messages as hex, a dump, a literal or a line of a log, or the JSON of a body, and see what each byte is. Nothing leaves this machine.</p>
@@ -33,6 +37,7 @@ ${page.input()}</textarea>
 <div>
 <label for="message">Message</label>
 <select id="message" name="message">
+@if(!custom || !page.requests().isEmpty())
 <option value="" selected="${page.message().isEmpty()}">A request, as its header says</option>
 <optgroup label="Requests">
 @for(var name : page.requests())
@@ -44,6 +49,7 @@ ${page.input()}</textarea>
 <option selected="${name.equals(page.message())}">${name}</option>
 @endfor
 </optgroup>
+@endif
 <optgroup label="Other messages">
 @for(var name : page.others())
 <option selected="${name.equals(page.message())}">${name}</option>

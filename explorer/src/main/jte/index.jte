@@ -1,14 +1,21 @@
 @import dev.wirecord.explorer.site.IndexPage
 @param IndexPage page
-@template.layout(title = "All Kafka APIs", description = "Every API of Kafka, in every version, byte by byte.", content = @`
+@param boolean custom = false
+@template.layout(custom = custom, title = custom ? "All messages" : "All Kafka APIs", description = custom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
+@if(custom)
+<h1>All messages</h1>
+<p class="lead">Every version of every message: its fields, its encoding byte by byte, and what changed between versions.</p>
+@else
 <h1>All Kafka APIs</h1>
 <p class="lead">Every message of Kafka's wire protocol, in every version, byte by byte: what each byte is, why it is there, and which line of the schema it comes from.</p>
+@endif
 <div class="search" id="search" hidden>
-<label for="query">Find an API by its name or key</label>
+<label for="query">${custom ? "Find a message by its name" : "Find an API by its name or key"}</label>
 <input type="search" id="query" autocomplete="off" spellcheck="false" aria-describedby="found" aria-keyshortcuts="/">
 <p id="found" role="status" data-thing="message"></p>
-<p><a id="more" href="search.html">Search fields, errors and KIPs as well</a></p>
+<p><a id="more" href="search.html">${custom ? "Search fields as well" : "Search fields, errors and KIPs as well"}</a></p>
 </div>
+@if(!custom || !page.apis().isEmpty())
 <div class="scroll" role="region" aria-labelledby="apis" tabindex="0">
 <table class="list">
 <caption id="apis">APIs</caption>
@@ -20,13 +27,14 @@
 </tbody>
 </table>
 </div>
+@endif
 @if(!page.retired().isEmpty())
 <p class="quiet">Keys without versions any more: @for(var api : gg.jte.support.ForSupport.of(page.retired()))${api.get().apiKey()} ${api.get().name()}${api.isLast() ? "." : ", "}@endfor</p>
 @endif
 @if(!page.others().isEmpty())
 <div class="scroll" role="region" aria-labelledby="others" tabindex="0">
 <table class="list">
-<caption id="others">Other messages</caption>
+<caption id="others">${custom && page.apis().isEmpty() ? "Messages" : "Other messages"}</caption>
 <thead><tr><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
 <tbody>
 @for(var other : page.others())

@@ -1,20 +1,22 @@
 @import dev.wirecord.explorer.site.SearchPage
 @param SearchPage page
 @param boolean live
-@template.layout(title = "Search", description = "Find APIs, fields, errors and proposals by words.", content = @`
+@param boolean custom = false
+@template.layout(custom = custom, title = "Search", description = custom ? "Find messages and fields by words." : "Find APIs, fields, errors and proposals by words.", content = @`
 <h1>Search</h1>
 <form class="search" id="search" action="search.html" hidden="${!live}" data-answered="${page.query().isBlank() ? null : "yes"}">
-<label for="query">Find APIs, fields, errors and KIPs by words in their names</label>
+<label for="query">Find ${custom ? "messages and fields" : "APIs, fields, errors and KIPs"} by words in their names</label>
 <input type="search" id="query" name="q" value="${page.query()}" autocomplete="off" spellcheck="false" aria-describedby="found" aria-keyshortcuts="/">
 <p id="found" role="status" data-thing="result">@if(page.isEmpty())Nothing has such a name.@endif</p>
 </form>
 @if(!page.messages().isEmpty())
+!{var hasKeys = !custom || page.messages().stream().anyMatch(each -> !each.key().isEmpty());}
 <table class="list results">
-<caption>APIs and messages</caption>
-<thead><tr><th scope="col">Name</th><th scope="col">Key</th></tr></thead>
+<caption>${custom ? "Messages" : "APIs and messages"}</caption>
+<thead><tr><th scope="col">Name</th>@if(hasKeys)<th scope="col">Key</th>@endif</tr></thead>
 <tbody>
 @for(var message : page.messages())
-<tr class="entry"><th scope="row"><a href="${message.file()}">${message.name()}</a></th><td class="key">${message.key()}</td></tr>
+<tr class="entry"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
 @endfor
 </tbody>
 </table>

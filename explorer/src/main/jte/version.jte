@@ -1,8 +1,9 @@
 @import dev.wirecord.explorer.site.VersionPage
 @param VersionPage page
+@param boolean custom = false
 !{var subject = page.subject();}
-@template.layout(title = subject.name() + " v" + page.version(), description = "Version " + page.version() + " of " + subject.name() + ", byte by byte.", content = @`
-<p class="crumb"><a href="index.html">${subject.isApi() ? "All Kafka APIs" : "All messages"}</a></p>
+@template.layout(custom = custom, title = subject.name() + " v" + page.version(), description = "Version " + page.version() + " of " + subject.name() + ", byte by byte.", content = @`
+<p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">v${page.version()}</span></h1>
 <nav class="versions" aria-label="Versions">
 <ol>

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             "The pages are self-contained: open index.html in a browser, or put the folder on a server."
         },
         footerHeading = "%nExamples:%n",
-        footer = "  wirecord site -o pages",
+        footer = {"  wirecord site -o pages", "  wirecord site -cp shop.jar --custom-only -o pages"},
         mixinStandardHelpOptions = true)
 public final class SiteCommand implements Callable<Integer> {
 
@@ -38,6 +38,11 @@ public final class SiteCommand implements Callable<Integer> {
             required = true,
             description = "The folder to write into. It is created if it does not exist.")
     private Path folder;
+
+    @Option(
+            names = "--custom-only",
+            description = "Include only the custom messages from --class-path, without Kafka's.")
+    private boolean customOnly;
 
     @Spec
     private CommandSpec spec;
@@ -49,7 +54,7 @@ public final class SiteCommand implements Callable<Integer> {
                     spec.commandLine(), "the pages are many files, so --output has to name a folder, and not -");
         }
         PrintWriter out = spec.commandLine().getOut();
-        Site site = new Site(CodecRegistry.load(), false);
+        Site site = customOnly ? customSite() : new Site(CodecRegistry.load(), false);
         int pages = site.paths().size();
         Progress progress = new Progress(spec.commandLine().getErr(), System.console() != null, pages, "pages");
         try {
@@ -66,5 +71,15 @@ public final class SiteCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(VisibleText.of("Cannot write " + file + e.getMessage() + "."));
             return CommandLine.ExitCode.SOFTWARE;
         }
+    }
+
+    private Site customSite() {
+        Site site = Site.customOnly(CustomMessages.load());
+        if (site.subjects().findAny().isEmpty()) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(),
+                    "--custom-only found no custom messages; add them with --class-path or WIRECORD_CLASSPATH");
+        }
+        return site;
     }
 }

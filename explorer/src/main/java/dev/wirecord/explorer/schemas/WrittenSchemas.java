@@ -39,8 +39,13 @@ public final class WrittenSchemas {
 
     /** A script that gives the schemas of a registry, and those of older versions, to the explainer of a page. */
     public static String script(CodecRegistry registry) {
+        return script(registry, OlderKafka.registry());
+    }
+
+    /** Returns the same script with {@code older} as the schemas of older versions. */
+    public static String script(CodecRegistry registry, CodecRegistry older) {
         return "var wirecord = window.wirecord || {};\nwirecord.schemas = " + literal(of(registry))
-                + ";\nwirecord.olderSchemas = " + literal(of(OlderKafka.registry())) + ";\n";
+                + ";\nwirecord.olderSchemas = " + literal(of(older)) + ";\n";
     }
 
     private static String literal(String text) {

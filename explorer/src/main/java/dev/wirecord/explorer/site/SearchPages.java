@@ -26,14 +26,17 @@ import java.util.stream.Stream;
 final class SearchPages {
 
     /** The page that has the APIs without versions, too. */
-    private static final String RELEASES = "releases.html";
+    private final String fallback;
 
     private final Finder finder;
+    private final boolean custom;
 
     /** Where each message is on the pages. */
     private final Map<String, String> links = new HashMap<>();
 
-    SearchPages(CodecRegistry registry, Stream<Subject> subjects) {
+    SearchPages(CodecRegistry registry, Stream<Subject> subjects, boolean custom) {
+        this.custom = custom;
+        this.fallback = custom ? "index.html" : "releases.html";
         this.finder = new Finder(registry);
         subjects.forEach(subject -> {
             links.put(subject.name(), subject.file());
@@ -54,7 +57,7 @@ final class SearchPages {
         List<Message> messages = new ArrayList<>();
         found.apis()
                 .forEach(api -> messages.add(new Message(
-                        api.name(), String.valueOf(api.apiKey()), links.getOrDefault(api.name(), RELEASES))));
+                        api.name(), String.valueOf(api.apiKey()), links.getOrDefault(api.name(), fallback))));
         found.messages().stream()
                 .filter(links::containsKey)
                 .forEach(name -> messages.add(new Message(name, "", requireNonNull(links.get(name)))));
@@ -62,9 +65,11 @@ final class SearchPages {
                 query,
                 messages,
                 fields(found.fields()),
-                found.errors().stream()
-                        .map(error -> new ErrorPage.Row(error, ErrorOrigin.of(error)))
-                        .toList(),
+                custom
+                        ? List.of()
+                        : found.errors().stream()
+                                .map(error -> new ErrorPage.Row(error, ErrorOrigin.of(error)))
+                                .toList(),
                 proposals(found.proposals()));
     }
 
@@ -86,7 +91,7 @@ final class SearchPages {
         Map<String, List<Place>> byName = new LinkedHashMap<>();
         for (ProposalNote note : found) {
             byName.computeIfAbsent(note.proposal(), unused -> new ArrayList<>())
-                    .add(new Place(note.message(), links.getOrDefault(note.message(), RELEASES), note.text()));
+                    .add(new Place(note.message(), links.getOrDefault(note.message(), fallback), note.text()));
         }
         return byName.entrySet().stream()
                 .map(entry -> new Proposal(entry.getKey(), Kip.address(entry.getKey()), entry.getValue()))

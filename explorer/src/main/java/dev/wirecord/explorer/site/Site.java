@@ -30,6 +30,7 @@ public final class Site {
     private final List<Subject> others;
     private final List<Api> retired;
     private final boolean live;
+    private final boolean custom;
     private final SearchPages search;
     private final Map<String, Supplier<String>> pages = new LinkedHashMap<>();
 
@@ -43,6 +44,16 @@ public final class Site {
      * @param live whether the pages are served, and have a server that explains bytes
      */
     public Site(CodecRegistry registry, boolean live) {
+        this(registry, live, false);
+    }
+
+    /** Creates a static site of custom messages, without the pages about Kafka's releases, errors and enumerations. */
+    public static Site customOnly(CodecRegistry registry) {
+        return new Site(registry, false, true);
+    }
+
+    private Site(CodecRegistry registry, boolean live, boolean custom) {
+        this.custom = custom;
         this.registry = registry;
         this.live = live;
         this.apis = Subject.apis(registry);
@@ -50,14 +61,18 @@ public final class Site {
         this.retired = registry.apis().stream()
                 .filter(api -> apis.stream().noneMatch(subject -> subject.apiKey() == api.apiKey()))
                 .toList();
-        pages.put("errors.html", () -> render("errors", ErrorPage.make()));
-        this.search = new SearchPages(registry, subjects());
+        if (!custom) {
+            pages.put("errors.html", () -> render("errors", ErrorPage.make()));
+        }
+        this.search = new SearchPages(registry, subjects(), custom);
         pages.put(SEARCH, () -> search(""));
         if (!live) {
             pages.put(EXPLAIN, () -> render("explain", explain()));
         }
-        pages.put("releases.html", () -> render("releases", ReleasePage.of(apis)));
-        pages.put("enumerations.html", () -> render("enumerations", EnumerationPage.of(subjects())));
+        if (!custom) {
+            pages.put("releases.html", () -> render("releases", ReleasePage.of(apis)));
+            pages.put("enumerations.html", () -> render("enumerations", EnumerationPage.of(subjects())));
+        }
         VersionPages versions = new VersionPages(registry);
         pages.put("index.html", () -> render("index", new IndexPage(apis, others, retired)));
         ComparisonPages comparisons = new ComparisonPages(registry);
@@ -75,12 +90,16 @@ public final class Site {
     }
 
     private String render(String template, Object page) {
-        return Templates.render(template, Map.of("page", page, "live", live));
+        return Templates.render(template, Map.of("page", page, "live", live, "custom", custom));
     }
 
     private ExplainPage explain() {
-        return ExplainPage.blank(
+        ExplainPage blank = ExplainPage.blank(
                 subjects().flatMap(subject -> subject.messages().stream()).toList());
+        // Without APIs there are no frames, which the form expects by default.
+        return custom && apis.isEmpty() && !others.isEmpty()
+                ? blank.with("", others.get(0).name(), "", false)
+                : blank;
     }
 
     /** The subjects of pages: APIs by key, then other messages by name. */
@@ -95,7 +114,7 @@ public final class Site {
 
     /** The content of {@link #SCHEMAS}. */
     String schemas() {
-        return WrittenSchemas.script(registry);
+        return custom ? WrittenSchemas.script(registry, CodecRegistry.of()) : WrittenSchemas.script(registry);
     }
 
     /** The HTML of the page with what has all words of a text in its name; of everything for a text without words. */
