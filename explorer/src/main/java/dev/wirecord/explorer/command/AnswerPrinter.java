@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ErrorCodes;
 import dev.wirecord.conversation.KafkaError;
@@ -11,6 +12,8 @@ import dev.wirecord.explorer.json.JsonDecoder;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.RecordsForm;
 import dev.wirecord.explorer.send.AnswerText;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
@@ -28,14 +31,22 @@ final class AnswerPrinter {
 
     private final CodecRegistry registry;
     private final Explainer explainer;
+    private final FrameRecords records;
     private final OutputOptions output;
     private final NumbersForm numbers;
     private final CommandLine command;
 
-    AnswerPrinter(CodecRegistry registry, OutputOptions output, NumbersForm numbers, CommandLine command) {
+    AnswerPrinter(
+            CodecRegistry registry,
+            TopicMessages topics,
+            OutputOptions output,
+            NumbersForm numbers,
+            CommandLine command) {
         this.registry = registry;
         // As clients read, and with room for all records that a broker sends at a time.
-        this.explainer = new Explainer(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT, DecompressionLimits.DEFAULT);
+        this.explainer = topics.applyTo(
+                new Explainer(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT, DecompressionLimits.DEFAULT));
+        this.records = new FrameRecords(registry, topics);
         this.output = output;
         this.numbers = numbers;
         this.command = command;
@@ -65,7 +76,10 @@ final class AnswerPrinter {
         errors.forEach(error -> complain(error.code() + " " + error + ": " + error.meaning()));
         err.flush();
         if (output.isJson()) {
-            output.print(new JsonDecoder(tree.schema(), tree.version(), RecordsForm.BASE64, numbers).toJson(values));
+            ObjectNode json =
+                    new JsonDecoder(tree.schema(), tree.version(), RecordsForm.BASE64, numbers).toJson(values);
+            records.addTo(json, tree, numbers);
+            output.print(json);
         } else {
             output.print(AnswerText.of(
                     registry,

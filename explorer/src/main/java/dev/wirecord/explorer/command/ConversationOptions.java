@@ -5,6 +5,8 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.conversation.ExchangeText;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.names.MessageNames;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import java.util.List;
 import java.util.Set;
@@ -38,21 +40,26 @@ final class ConversationOptions {
     }
 
     /**
-     * Which exchanges are wanted.
+     * Returns the filter for exchanges. It also learns topic ids, because --only usually hides Metadata responses.
      *
      * @throws dev.wirecord.explorer.names.UnknownNameException when an API that was asked for does not exist
      */
-    Predicate<Exchange> wanted(CodecRegistry registry) {
+    Predicate<Exchange> wanted(CodecRegistry registry, TopicMessages topics) {
         MessageNames names = new MessageNames(registry);
         Set<Integer> apis = only.stream().map(name -> names.api(name).apiKey()).collect(Collectors.toSet());
-        return exchange -> apis.isEmpty() || apis.contains(exchange.id().apiKey());
+        FrameRecords records = new FrameRecords(registry, topics);
+        return exchange -> {
+            records.learnTopicIds(exchange);
+            return apis.isEmpty() || apis.contains(exchange.id().apiKey());
+        };
     }
 
     /** What prints an exchange, one at a time, if it is wanted. */
-    Consumer<Exchange> printer(CodecRegistry registry, OutputOptions output, NumbersForm numbers) {
-        Predicate<Exchange> wanted = wanted(registry);
+    Consumer<Exchange> printer(
+            CodecRegistry registry, TopicMessages topics, OutputOptions output, NumbersForm numbers) {
+        Predicate<Exchange> wanted = wanted(registry, topics);
         ExchangeText text = new ExchangeText(
-                registry, trees, numbers, error -> Paint.text(output.ansi(), error, Style.bold, Style.fg_red));
+                registry, trees, numbers, error -> Paint.text(output.ansi(), error, Style.bold, Style.fg_red), topics);
         return exchange -> {
             if (wanted.test(exchange)) {
                 print(exchange, text, output);

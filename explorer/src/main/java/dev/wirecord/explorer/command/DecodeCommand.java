@@ -8,6 +8,7 @@ import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.json.JsonDecoder;
 import dev.wirecord.explorer.json.JsonTexts;
 import dev.wirecord.explorer.json.RecordsForm;
+import dev.wirecord.explorer.storage.TopicMessages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -64,8 +65,8 @@ public final class DecodeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         CodecRegistry registry = CodecRegistry.load();
         GivenBytes given = input.read(registry);
-        Recognition found =
-                message.explain(registry, LongMessages.whole(registry), given).next();
+        Recognition found = message.explain(registry, LongMessages.whole(registry, TopicMessages.none()), given)
+                .next();
         PrintWriter err = spec.commandLine().getErr();
         if (!found.isSound() || found.isGuess()) {
             String failure = found.isSound() || found.tree() == null

@@ -14,6 +14,8 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.TreeJson;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -63,6 +65,7 @@ import picocli.CommandLine.Spec;
             "  wirecord explain -f capture.pcap",
             "  wirecord explain --only Produce --trees -f capture.pcap",
             "  wirecord explain --site pages -f capture.pcap",
+            "  wirecord explain -cp shop.jar --value orders=Order -f orders-0",
             "  wirecord explain --from 4000 -f /var/lib/kafka/data/__consumer_offsets-12"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -114,6 +117,9 @@ public final class ExplainCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
+    @Mixin
+    private RecordOptions decoding;
+
     @Option(
             names = "--names",
             description =
@@ -126,24 +132,37 @@ public final class ExplainCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--records takes a number from 0 on, and not " + records);
         }
         CodecRegistry registry = CodecRegistry.load();
-        if (pages.areWanted()) {
-            return pages.write(input.conversation(), registry, conversation.wanted(registry));
+        TopicMessages topics = decoding.resolve(registry);
+        int exitCode = explain(registry, topics);
+        decoding.warnAboutUnseen(topics);
+        return exitCode;
+    }
+
+    private int explain(CodecRegistry registry, TopicMessages topics) throws IOException {
+        if (pages.areWanted(decoding.decodesValues())) {
+            return pages.write(input.conversation(), registry, topics, conversation.wanted(registry, topics));
         }
         Optional<Path> stored = input.stored();
         if (stored.isPresent()) {
             return storage.explain(
-                    stored.get(), registry, output, numbers(), conversation.hasTrees(), all, mostRecords());
+                    stored.get(), registry, topics, output, numbers(), conversation.hasTrees(), all, mostRecords());
         }
         Optional<InputStream> said = input.conversation();
         if (said.isPresent()) {
-            return list(said.get(), registry);
+            return list(said.get(), registry, topics);
         }
         LongMessages messages = all || output.isJson()
-                ? LongMessages.whole(registry)
-                : LongMessages.abridged(registry, Math.max(FEW, mostRecords()));
+                ? LongMessages.whole(registry, topics)
+                : LongMessages.abridged(registry, topics, Math.max(FEW, mostRecords()));
         GivenBytes given = input.read(registry);
         List<Recognition> found = new ArrayList<>();
-        message.explain(registry, messages, given).forEachRemaining(found::add);
+        FrameRecords frames = new FrameRecords(registry, topics);
+        message.explain(registry, messages, given).forEachRemaining(one -> {
+            found.add(one);
+            if (one.isSound()) {
+                frames.learnTopicIds(one.tree());
+            }
+        });
         NamedNumbers numbers = new NamedNumbers(registry);
         if (output.isJson()) {
             printJson(given, found, names ? numbers::in : UnaryOperator.identity());
@@ -157,8 +176,8 @@ public final class ExplainCommand implements Callable<Integer> {
         return found.stream().allMatch(ExplainCommand::isSoundThroughout) ? ExitCodes.SOUND : ExitCodes.WRONG;
     }
 
-    private int list(InputStream said, CodecRegistry registry) throws IOException {
-        Consumer<Exchange> printer = conversation.printer(registry, output, numbers());
+    private int list(InputStream said, CodecRegistry registry, TopicMessages topics) throws IOException {
+        Consumer<Exchange> printer = conversation.printer(registry, topics, output, numbers());
         PrintWriter err = spec.commandLine().getErr();
         try (SavedConversation saved = SavedConversation.open(said, registry)) {
             Optional<Exchange> next = saved.next();

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.ByteGrid;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.storage.TopicMessages;
 import java.util.function.UnaryOperator;
 
 /** Explains messages whole, or shows of long ones the beginning, the end, and what is wrong in between. */
@@ -16,29 +17,31 @@ final class LongMessages {
 
     private final Explainer whole;
     private final Explainer abridged;
+    private final TopicMessages topics;
 
     /** Makes the explainer of long messages out of that of others. */
     private final UnaryOperator<Explainer> abridge;
 
-    private LongMessages(CodecRegistry registry, UnaryOperator<Explainer> abridge) {
-        this.whole = new Explainer(registry);
+    private LongMessages(CodecRegistry registry, TopicMessages topics, UnaryOperator<Explainer> abridge) {
+        this.topics = topics;
+        this.whole = topics.applyTo(new Explainer(registry));
         this.abridged = abridge.apply(whole);
         this.abridge = abridge;
     }
 
     /** Long messages are explained like others. */
-    static LongMessages whole(CodecRegistry registry) {
-        return new LongMessages(registry, UnaryOperator.identity());
+    static LongMessages whole(CodecRegistry registry, TopicMessages topics) {
+        return new LongMessages(registry, topics, UnaryOperator.identity());
     }
 
     /** Of the lists in long messages, so many elements are shown at each end. */
-    static LongMessages abridged(CodecRegistry registry, int elements) {
-        return new LongMessages(registry, whole -> whole.abridged(Math.max(1, elements)));
+    static LongMessages abridged(CodecRegistry registry, TopicMessages topics, int elements) {
+        return new LongMessages(registry, topics, whole -> whole.abridged(Math.max(1, elements)));
     }
 
     /** The same for the messages of another registry. */
     LongMessages with(CodecRegistry registry) {
-        return new LongMessages(registry, abridge);
+        return new LongMessages(registry, topics, abridge);
     }
 
     /** The explainer for a message of that many bytes. */

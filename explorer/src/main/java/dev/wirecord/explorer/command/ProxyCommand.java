@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  wirecord proxy localhost:9092",
             "  wirecord proxy localhost:9092 --only Produce,Fetch --trees",
+            "  wirecord proxy localhost:9092 -cp shop.jar --value orders=Order",
             "  wirecord proxy localhost:9092 --json | jq 'select(.errors != [])'",
             "  wirecord proxy localhost:9092 --record said.wirecord"
         },
@@ -79,12 +80,16 @@ public final class ProxyCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
+    @Mixin
+    private RecordOptions decoding;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > 0xffff) {
             throw new ParameterException(spec.commandLine(), "--port is 0 to 65535, not " + port);
         }
-        var printer = shown.printer(CodecRegistry.load(), output, names.form());
+        CodecRegistry registry = CodecRegistry.load();
+        var printer = shown.printer(registry, decoding.resolve(registry), output, names.form());
         try (ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
             if (recording != null) {
                 cluster.record(recording);

@@ -11,6 +11,7 @@ import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.send.Broker;
 import dev.wirecord.explorer.send.BrokerAddress;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
@@ -118,6 +119,9 @@ public final class SendCommand implements Callable<Integer> {
     private OutputOptions output;
 
     @Mixin
+    private RecordOptions decoding;
+
+    @Mixin
     private NamesOption names;
 
     @Override
@@ -133,12 +137,15 @@ public final class SendCommand implements Callable<Integer> {
             template.print(request, latest, json, "wirecord send " + address + " " + name + " -f FILE");
             return ExitCodes.SOUND;
         }
+        TopicMessages topics = decoding.resolve(registry);
         JsonNode json = json(request);
         try (Broker broker = connect()) {
             EncodedJson encoded = EncodedJson.best(request, broker.common(request, versions), json);
             Optional<ByteBuffer> answer = broker.send(request, encoded.version(), encoded.body());
-            return new AnswerPrinter(registry, output, names.form(), spec.commandLine())
+            int exitCode = new AnswerPrinter(registry, topics, output, names.form(), spec.commandLine())
                     .print(request.apiKey(), encoded.version(), answer);
+            decoding.warnAboutUnseen(topics);
+            return exitCode;
         }
     }
 

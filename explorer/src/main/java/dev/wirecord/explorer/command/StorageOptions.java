@@ -7,6 +7,7 @@ import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.storage.Report;
 import dev.wirecord.explorer.storage.Selection;
 import dev.wirecord.explorer.storage.StoredFiles;
+import dev.wirecord.explorer.storage.TopicMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ final class StorageOptions {
     int explain(
             Path path,
             CodecRegistry registry,
+            TopicMessages topics,
             OutputOptions output,
             NumbersForm numbers,
             boolean hasTrees,
@@ -60,8 +62,14 @@ final class StorageOptions {
                 () -> !StandardOutput.isAbandoned());
         Selection selection = new Selection(
                 Optional.ofNullable(topic), from, isJson ? Integer.MAX_VALUE : atMost, isWhole, hasTrees, numbers);
-        LongMessages messages = isWhole ? LongMessages.whole(registry) : LongMessages.abridged(registry, atMost);
-        new StoredFiles(registry, selection, report, (batch, of) -> tree(batch, of, registry, messages, output, atMost))
+        LongMessages messages =
+                isWhole ? LongMessages.whole(registry, topics) : LongMessages.abridged(registry, topics, atMost);
+        new StoredFiles(
+                        registry,
+                        selection,
+                        report,
+                        (batch, of) -> tree(batch, of, registry, messages, output, atMost),
+                        topics)
                 .explain(path);
         output.out().flush();
         return report.isWrong() ? ExitCodes.WRONG : ExitCodes.SOUND;

@@ -6,6 +6,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explorer.conversation.SavedConversation;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.explorer.timeline.TimelinePages;
 import java.io.IOException;
@@ -41,7 +42,11 @@ final class TimelineOptions {
             description = "With --site: put asterisks in the place of what records say. Their keys stay.")
     private boolean withoutValues;
 
-    boolean areWanted() {
+    boolean areWanted(boolean decodesValues) {
+        if (withoutValues && decodesValues) {
+            throw new ParameterException(
+                    spec.commandLine(), "--value cannot be combined with --without-values; remove one of them");
+        }
         if (withoutValues && site == null) {
             throw new ParameterException(spec.commandLine(), "--without-values goes with --site DIR");
         }
@@ -55,7 +60,8 @@ final class TimelineOptions {
      * @param wanted which exchanges are in them
      * @return the exit code
      */
-    int write(Optional<InputStream> said, CodecRegistry registry, Predicate<Exchange> wanted) throws IOException {
+    int write(Optional<InputStream> said, CodecRegistry registry, TopicMessages topics, Predicate<Exchange> wanted)
+            throws IOException {
         if (InputFile.isStandard(requireNonNull(site))) {
             throw new ParameterException(
                     spec.commandLine(), "the pages are many files, so --site has to name a folder, and not -");
@@ -63,7 +69,7 @@ final class TimelineOptions {
         InputStream file = said.orElseThrow(() -> new ParameterException(
                 spec.commandLine(), "--site takes a capture, or a recording by \"wirecord proxy\""));
         try (SavedConversation conversation = SavedConversation.open(file, registry);
-                TimelinePages pages = new TimelinePages(registry, !withoutValues, site)) {
+                TimelinePages pages = new TimelinePages(registry, !withoutValues, site, topics)) {
             return write(conversation, wanted, pages);
         }
     }

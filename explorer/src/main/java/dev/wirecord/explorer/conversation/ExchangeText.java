@@ -16,6 +16,8 @@ import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.RecordsForm;
 import dev.wirecord.explorer.send.AnswerText;
 import dev.wirecord.explorer.send.ScalarText;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.record.DecompressionLimits;
@@ -40,6 +42,7 @@ public final class ExchangeText {
     private final CodecRegistry registry;
     private final Redactor redactor;
     private final Explainer explainer;
+    private final FrameRecords records;
     private final UnaryOperator<String> highlight;
     private final boolean withMessages;
     private final NumbersForm numbers;
@@ -56,9 +59,21 @@ public final class ExchangeText {
      */
     public ExchangeText(
             CodecRegistry registry, boolean withMessages, NumbersForm numbers, UnaryOperator<String> highlight) {
+        this(registry, withMessages, numbers, highlight, TopicMessages.none());
+    }
+
+    /** Creates a formatter that also shows the decoded records of the given topics. */
+    public ExchangeText(
+            CodecRegistry registry,
+            boolean withMessages,
+            NumbersForm numbers,
+            UnaryOperator<String> highlight,
+            TopicMessages topics) {
         this.registry = registry;
         this.redactor = new Redactor(registry).withRecordValues();
-        this.explainer = new Explainer(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT, DecompressionLimits.DEFAULT);
+        this.explainer = topics.applyTo(
+                new Explainer(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT, DecompressionLimits.DEFAULT));
+        this.records = new FrameRecords(registry, topics);
         this.highlight = highlight;
         this.withMessages = withMessages;
         this.numbers = numbers;
@@ -90,6 +105,9 @@ public final class ExchangeText {
         if (withMessages) {
             request(exchange).ifPresent(tree -> message(text, "request", tree));
             response(exchange).ifPresent(tree -> message(text, "response", tree));
+        } else {
+            records.lines(
+                    exchange, redactor, line -> text.append(GAP).append(line).append('\n'));
         }
         return text.toString();
     }
@@ -152,6 +170,7 @@ public final class ExchangeText {
             request(exchange).ifPresent(tree -> message(json, "request", tree));
             response(exchange).ifPresent(tree -> message(json, "response", tree));
         }
+        records.addTo(json, exchange, redactor, numbers);
         return json;
     }
 

@@ -6,6 +6,7 @@ import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -96,8 +97,8 @@ final class AnswerParts {
     private Part record(MessageNode record) {
         List<Part> parts = new ArrayList<>();
         parts.add(Part.value("", record.note()));
-        record.child("key").ifPresent(key -> parts.add(part("key", key)));
-        record.child("value").ifPresent(value -> parts.add(part("value", value)));
+        record.child("key").ifPresent(key -> addContent(parts, key));
+        record.child("value").ifPresent(value -> addContent(parts, value));
         List<Part> headers = record.child("headers").stream()
                 .flatMap(list -> list.children().stream())
                 .map(header -> Part.struct("", of(header)))
@@ -106,5 +107,11 @@ final class AnswerParts {
             parts.add(Part.list("headers", headers));
         }
         return Part.struct("", parts);
+    }
+
+    private void addContent(List<Part> parts, MessageNode content) {
+        Optional<MessageNode> error = content.child("decodeError");
+        parts.add(error.isPresent() ? scalar(content.name(), content) : part(content.name(), content));
+        error.ifPresent(reason -> parts.add(Part.error(content.name() + "Error", VisibleText.of(reason.note()))));
     }
 }

@@ -1,7 +1,11 @@
 package dev.wirecord.explorer.storage;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +33,18 @@ record Partition(String topic, int number) {
     static Optional<Partition> ofFile(Path file) {
         return Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
                 .flatMap(Partition::ofFolder);
+    }
+
+    /** Reads the topic id from the {@code partition.metadata} next to a segment. */
+    static Optional<String> topicId(Path segment) {
+        Properties metadata = new Properties();
+        try (InputStream in = Files.newInputStream(segment.resolveSibling("partition.metadata"))) {
+            metadata.load(in);
+            return Optional.ofNullable(metadata.getProperty("topic_id"));
+        } catch (IOException | IllegalArgumentException e) {
+            // The file is optional, and the topic can still be matched by name.
+            return Optional.empty();
+        }
     }
 
     @Override

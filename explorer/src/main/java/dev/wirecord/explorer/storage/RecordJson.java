@@ -60,12 +60,13 @@ final class RecordJson {
     private void put(ObjectNode json, String name, Optional<MessageTree> message, @Nullable ByteBuffer bytes) {
         if (bytes == null) {
             json.putNull(name);
-        } else if (message.isPresent()) {
+        } else if (message.isPresent() && message.get().isSound()) {
             json.set(name, messages.of(message.get().root()));
         } else {
             ContentText.text(bytes)
                     .ifPresentOrElse(
                             text -> json.put(name, text), () -> json.put(name + "Base64", ContentText.copy(bytes)));
+            message.ifPresent(tree -> json.put(name + "Error", tree.failure().reason()));
         }
     }
 }

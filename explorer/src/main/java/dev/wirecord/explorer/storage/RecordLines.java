@@ -5,17 +5,20 @@ import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.send.AnswerText;
 import dev.wirecord.explorer.send.ScalarText;
+import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordHeader;
 import dev.wirecord.record.TimestampType;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Records as lines. The columns grow with what is in them, so lines below each other mostly fit. */
 final class RecordLines {
@@ -62,7 +65,7 @@ final class RecordLines {
                 .append(key)
                 .append(" ".repeat(Math.max(0, keyWidth - key.length())))
                 .append(GAP)
-                .append(content(explainer.value(record, topic), record.valueLength() < 0, record));
+                .append(content(explainer.value(record, topic), record.value()));
         if (!record.headers().isEmpty()) {
             line.append(GAP)
                     .append(record.headers().stream()
@@ -103,11 +106,18 @@ final class RecordLines {
         if (record.batch().isControl()) {
             return RecordJson.controlType(record).name();
         }
-        return explainer.key(record, topic).map(this::message).orElseGet(() -> ContentText.of(record.key(), whole));
+        return content(explainer.key(record, topic), record.key());
     }
 
-    private String content(Optional<MessageTree> message, boolean isNull, Record record) {
-        return isNull ? "null" : message.map(this::message).orElseGet(() -> ContentText.of(record.value(), whole));
+    private String content(Optional<MessageTree> message, @Nullable ByteBuffer bytes) {
+        if (message.isEmpty()) {
+            return ContentText.of(bytes, whole);
+        }
+        MessageTree tree = message.get();
+        return tree.isSound()
+                ? message(tree)
+                : ContentText.of(bytes, whole) + " ("
+                        + VisibleText.of(tree.failure().reason()) + ")";
     }
 
     private String message(MessageTree tree) {

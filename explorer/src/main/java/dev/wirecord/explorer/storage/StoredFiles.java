@@ -21,9 +21,17 @@ public final class StoredFiles {
     private final Selection selection;
     private final Report report;
     private final BatchTrees trees;
+    private final TopicMessages topics;
 
     /** @param trees shows batches part by part, where that is asked for */
     public StoredFiles(CodecRegistry registry, Selection selection, Report report, BatchTrees trees) {
+        this(registry, selection, report, trees, TopicMessages.none());
+    }
+
+    /** Creates a listing that also decodes the keys and values of the given topics. */
+    public StoredFiles(
+            CodecRegistry registry, Selection selection, Report report, BatchTrees trees, TopicMessages topics) {
+        this.topics = topics;
         this.registry = registry;
         this.explainer = new Explainer(registry);
         this.selection = selection;
@@ -142,21 +150,35 @@ public final class StoredFiles {
     private void segment(Path file, String name) throws IOException {
         Optional<Partition> partition = Partition.ofFile(file);
         Optional<String> topic = selection.topic();
+        Optional<String> own = topic.or(() -> partition.map(Partition::topic));
+        if (!topics.isEmpty()) {
+            own.ifPresent(of -> Partition.topicId(file).ifPresent(id -> topics.link(of, id)));
+        }
         String sentence = partition.map(of -> "is a log segment of " + of + ".").orElse("is a log segment.");
         if (topic.isPresent()) {
-            sentence = "is a log segment, read as one of " + topic.get() + ".";
-        } else if (partition.filter(of -> KafkaTopics.isOne(of.topic())).isPresent()) {
+            sentence = readAs(topic.get());
+        } else if (partition
+                .filter(of -> topics.markSeen(of.topic()) || KafkaTopics.isOne(of.topic()))
+                .isPresent()) {
             topic = partition.map(Partition::topic);
         } else {
             topic = KafkaTopics.recognize(file, explainer);
             sentence = topic.map(of -> "is a log segment. Its records are those of " + of + ".")
                     .orElse(sentence);
         }
+        if (topic.isEmpty() && partition.isEmpty()) {
+            topic = topics.onlyTopic();
+            sentence = topic.map(StoredFiles::readAs).orElse(sentence);
+        }
         report.begin(name, sentence);
         listing(topic.orElse("")).list(file, FileKind.baseOffset(file));
     }
 
+    private static String readAs(String topic) {
+        return "is a log segment, read as one of " + topic + ".";
+    }
+
     private SegmentListing listing(String topic) {
-        return new SegmentListing(registry, explainer, selection, report, trees, topic);
+        return new SegmentListing(registry, topics.applyTo(explainer), selection, report, trees, topic);
     }
 }

@@ -1,4 +1,4 @@
-/** Explains the files in which brokers keep their data. */
+/** Explains the files in which brokers keep their data, and lists the records in segments and frames. */
 @NullMarked
 package dev.wirecord.explorer.storage;
 

@@ -40,15 +40,17 @@ final class FrameScripts implements Closeable {
     /**
      * Writes the frames of an exchange.
      *
+     * @param records the decoded records as text; may be empty
      * @return where they are: the number of the script, and the place in it
      */
-    String add(RequestId id, ByteBuffer request, Optional<ByteBuffer> response) throws IOException {
+    String add(RequestId id, ByteBuffer request, Optional<ByteBuffer> response, String records) throws IOException {
         Writer out = script;
         if (out == null || bytesInScript >= SCRIPT_BYTES) {
             out = next();
         }
         String answer = response.isPresent() ? text(response.get()) : "null";
-        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + answer + "],\n");
+        String decoded = records.isEmpty() ? "" : "," + literal(records.getBytes(StandardCharsets.UTF_8));
+        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + answer + decoded + "],\n");
         return scripts + "-" + exchangesInScript++;
     }
 
@@ -79,9 +81,17 @@ final class FrameScripts implements Closeable {
 
     /** A frame as a string of a script: base64 has no letter that could end it. */
     private String text(ByteBuffer frame) {
-        int whole = bytes < limits.allFrames() ? limits.wholeFrame() : Limits.BEGINNING;
-        byte[] kept = new byte[frame.remaining() <= whole ? frame.remaining() : Limits.BEGINNING];
+        byte[] kept = new byte[frame.remaining() <= maxWholeSize() ? frame.remaining() : Limits.BEGINNING];
         frame.duplicate().get(kept);
+        return literal(kept);
+    }
+
+    /** Returns the size up to which the next frame is stored completely. */
+    int maxWholeSize() {
+        return bytes < limits.allFrames() ? limits.wholeFrame() : Limits.BEGINNING;
+    }
+
+    private String literal(byte[] kept) {
         bytes += kept.length;
         bytesInScript += kept.length;
         return '"' + Base64.getEncoder().encodeToString(kept) + '"';

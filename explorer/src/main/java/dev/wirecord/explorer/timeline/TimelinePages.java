@@ -7,6 +7,8 @@ import dev.wirecord.explorer.conversation.ExchangeFacts;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.explorer.site.Asset;
 import dev.wirecord.explorer.site.Templates;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +40,7 @@ public final class TimelinePages implements Closeable {
     private final CodecRegistry registry;
     private final boolean withValues;
     private final Redactor redactor;
+    private final FrameRecords records;
     private final Path folder;
     private final Limits limits;
     private final FrameScripts scripts;
@@ -56,10 +59,21 @@ public final class TimelinePages implements Closeable {
         this(registry, withValues, folder, Limits.DEFAULT);
     }
 
+    /** Creates pages that also list the decoded records of the given topics. */
+    public TimelinePages(CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics) {
+        this(registry, withValues, folder, topics, Limits.DEFAULT);
+    }
+
     TimelinePages(CodecRegistry registry, boolean withValues, Path folder, Limits limits) {
+        this(registry, withValues, folder, TopicMessages.none(), limits);
+    }
+
+    private TimelinePages(
+            CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics, Limits limits) {
         this.registry = registry;
         this.withValues = withValues;
         this.redactor = withValues ? new Redactor(registry).withRecordValues() : new Redactor(registry);
+        this.records = new FrameRecords(registry, topics);
         this.folder = folder;
         this.limits = limits;
         this.scripts = new FrameScripts(folder, limits);
@@ -79,7 +93,9 @@ public final class TimelinePages implements Closeable {
     }
 
     private String frames(Exchange exchange) throws IOException {
-        return scripts.add(exchange.id(), redactor.request(exchange), redactor.answer(exchange));
+        RecordsText decoded = new RecordsText(scripts.maxWholeSize());
+        records.lines(exchange, redactor, decoded::add);
+        return scripts.add(exchange.id(), redactor.request(exchange), redactor.answer(exchange), decoded.toString());
     }
 
     /** How many exchanges are in the pages. */

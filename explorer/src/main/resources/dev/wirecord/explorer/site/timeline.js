@@ -114,7 +114,7 @@
     return explainer;
   }
 
-  /** The API, the version, and the frames of request and response. */
+  /** The API, the version, the frames of request and response, and any decoded records. */
   async function framesOf(row) {
     const [script, place] = row.dataset.frames.split("-");
     // A script that comes later has frames of its own in the same place, so they are taken out at once.
@@ -164,10 +164,18 @@
       place.replaceChildren(paragraph("A token of SASL, which is secret and not in this folder.", "quiet"));
       return;
     }
-    const [key, version, request, response] = (await Promise.all([framesOf(row), loadExplainer()]))[0];
+    const [key, version, request, response, records] = (await Promise.all([framesOf(row), loadExplainer()]))[0];
     const parts = paragraph("", "parts");
     parts.append(link("request-" + row.id, "Request"));
     place.replaceChildren(parts);
+    if (records) {
+      const heading = document.createElement("h2");
+      heading.textContent = "Decoded records";
+      const lines = document.createElement("pre");
+      lines.className = "decoded";
+      lines.textContent = new TextDecoder().decode(bytesOf(records));
+      place.append(heading, lines);
+    }
     const add = (bytes, options) => {
       const part = document.createElement("div");
       place.append(part);
