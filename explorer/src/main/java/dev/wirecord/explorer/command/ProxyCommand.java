@@ -2,6 +2,8 @@ package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.send.ObservedCluster;
+import dev.wirecord.explorer.storage.FrameRecords;
+import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,8 +91,14 @@ public final class ProxyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port is 0 to 65535, not " + port);
         }
         CodecRegistry registry = CodecRegistry.load();
-        var printer = shown.printer(registry, decoding.resolve(registry), output, names.form());
+        TopicMessages topics = decoding.resolve(registry);
+        var printer = shown.printer(registry, topics, output, names.form());
         try (ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
+            if (!topics.isEmpty()) {
+                // Listeners run after the client has the response, when it may already use the id on another
+                // connection.
+                cluster.observeMetadata(new FrameRecords(registry, topics)::link);
+            }
             if (recording != null) {
                 cluster.record(recording);
             }

@@ -2,6 +2,8 @@ package dev.wirecord.explorer.send;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaProxyBuilder;
 import java.io.IOException;
@@ -52,6 +54,14 @@ public final class ObservedCluster implements AutoCloseable {
     /** Tells of each exchange when it is over. */
     public void listen(Consumer<Exchange> listener) {
         proxy.exchanges().listen(listener);
+    }
+
+    /** Passes each Metadata response to the observer before the client gets it. */
+    public void observeMetadata(Consumer<MetadataResponse> observer) {
+        proxy.on(MetadataRequest.class).change((request, response) -> {
+            observer.accept(response);
+            return response;
+        });
     }
 
     /**

@@ -43,10 +43,8 @@ public final class FrameRecords {
     /** Learns topic ids from a Metadata exchange, and ignores other APIs. */
     public void learnTopicIds(Exchange exchange) {
         if (exchange.id().apiKey() == ApiKeys.METADATA) {
-            // The client already has this response, so look-ups for its other connections must wait for the decoding.
-            synchronized (topics) {
-                decode(() -> response(exchange, exchange.answer())).ifPresent(this::link);
-            }
+
+            decode(() -> response(exchange, exchange.answer())).ifPresent(this::link);
         }
     }
 
@@ -57,7 +55,8 @@ public final class FrameRecords {
         }
     }
 
-    private void link(Object message) {
+    /** Learns topic ids from a decoded Metadata response, and ignores other messages. */
+    public void link(Object message) {
         if (message instanceof MetadataResponse metadata) {
             for (var topic : metadata.topics()) {
                 if (topic.name() != null && !topic.topicId().equals(new UUID(0, 0))) {

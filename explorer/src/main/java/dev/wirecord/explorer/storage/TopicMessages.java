@@ -57,7 +57,8 @@ public final class TopicMessages {
                 .toList();
     }
 
-    boolean isEmpty() {
+    /** Returns whether no topic was requested. */
+    public boolean isEmpty() {
         return topics.isEmpty();
     }
 
