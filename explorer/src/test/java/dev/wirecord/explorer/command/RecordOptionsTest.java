@@ -34,6 +34,8 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -197,6 +199,39 @@ class RecordOptionsTest {
         String metadata = frame(RequestUtils.serialize(header.data(), (short) 2, new MetadataRequestData(), (short) 12))
                 + frame(RequestUtils.serialize(header.toResponseHeader().data(), (short) 1, response, (short) 12));
         assertContains(run("explain", metadata + produce(13), VALUE).expect(0).out(), "1 (PAID)");
+    }
+
+    @Test
+    void decodesProduceAndShareFetchInACapture() throws IOException {
+        RequestHeader header = new RequestHeader(ApiKeys.SHARE_FETCH, (short) 1, "shop", 3);
+        ShareFetchResponseData response = new ShareFetchResponseData();
+        response.responses()
+                .add(new ShareFetchResponseData.ShareFetchableTopicResponse()
+                        .setTopicId(TOPIC_ID)
+                        .setPartitions(List.of(new ShareFetchResponseData.PartitionData().setRecords(batch("gzip")))));
+        String requests = produce(13)
+                + frame(RequestUtils.serialize(header.data(), (short) 2, new ShareFetchRequestData(), (short) 1));
+        String responses =
+                frame(RequestUtils.serialize(header.toResponseHeader().data(), (short) 1, response, (short) 1));
+        // A big-endian pcap-savefile(5) of raw IP packets between 10.0.0.1:50000 and 10.0.0.2:9092.
+        String capture = "a1b2c3d4 0002 0004 00000000 00000000 0000ffff 00000065"
+                + packet("0a000001 0a000002 c350 2384", requests) + packet("0a000002 0a000001 2384 c350", responses);
+        Path file = Files.write(directory.resolve("orders.pcap"), HexFormat.of().parseHex(capture.replace(" ", "")));
+
+        for (String api : List.of("Produce", "ShareFetch")) {
+            assertContains(
+                    run("explain", file, "--only", api, "--value", TOPIC_ID + "=Order")
+                            .expect(0)
+                            .out(),
+                    TEA);
+        }
+    }
+
+    /** Returns a pcap record with an IPv4 header (RFC 791) and a TCP header (RFC 9293), in hex. */
+    private static String packet(String addressesAndPorts, String payload) {
+        int size = 40 + payload.length() / 2;
+        return "6553f100 00000000 %1$08x %1$08x 4500 %1$04x 0000 4000 4006 0000".formatted(size) + addressesAndPorts
+                + "00000064 00000000 5010 ffff 0000 0000" + payload;
     }
 
     @Test
