@@ -72,6 +72,7 @@
           <pomExcludes>
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
+            <pomExclude>topics/pom.xml</pomExclude>
           </pomExcludes>
           <cloneProjectsTo>${it.directory}/target/it</cloneProjectsTo>
           <!-- A repository of their own, which takes what it can from the one of this build. -->

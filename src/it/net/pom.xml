@@ -24,6 +24,23 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-net</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-serde</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-testing</artifactId>
+    </dependency>
+    <!-- The project "topics" runs the packaged command. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-explorer</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -36,6 +53,7 @@
           <pomIncludes>
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
+            <pomInclude>topics/pom.xml</pomInclude>
           </pomIncludes>
         </configuration>
       </plugin>

@@ -118,6 +118,7 @@ class GradlePageTest {
         assertEquals("00027570\n0\n", project.run("test", "org.example.parcels.Sticker"));
         String lock = Files.readString(folder.resolve("wire.lock"));
         assertTrue(lock.contains("Parcel") && !lock.contains("Sticker"), lock);
+        assertTrue(Files.exists(folder.resolve("build/schemas/Parcel.json")));
     }
 
     @Test
