@@ -3,8 +3,8 @@
  * what explains them. It needs nothing but the JDK; a program that uses snappy, lz4 or zstd brings the library.
  */
 // Two of the libraries have no module-info, so their names come from their jars. javac warns that such names may
-// change. It also warns that it cannot find the targets of the qualified export, which are built later.
-@SuppressWarnings({"requires-automatic", "module"})
+// change.
+@SuppressWarnings("requires-automatic")
 module dev.wirecord.runtime {
     exports dev.wirecord.codec;
     exports dev.wirecord.conversation;
@@ -15,9 +15,6 @@ module dev.wirecord.runtime {
     exports dev.wirecord.record;
     exports dev.wirecord.schema;
     exports dev.wirecord.type;
-    exports dev.wirecord.walk to
-            dev.wirecord.json,
-            dev.wirecord.testing;
 
     requires static com.github.luben.zstd_jni;
     requires static org.jspecify;

@@ -55,16 +55,26 @@ class ArchitectureTest {
 
     /** Which packages a package may import; the only circles are in released API. */
     private static final Map<String, Set<String>> ARROWS = Map.of(
-            "codec", Set.of("error", "io", "schema", "walk"),
-            "compression", Set.of("error", "io"),
-            "conversation", Set.of("codec", "error", "explain", "frame", "io", "record", "schema", "walk"),
-            "explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk"),
-            "frame", Set.of("codec", "error", "io", "schema", "type"),
-            "io", Set.of("error", "record", "type"),
-            "record", Set.of("compression", "error", "io"),
-            "schema", Set.of("error", "type"),
-            "type", Set.of("error", "io"),
-            "walk", Set.of("error", "io", "schema"));
+            "codec",
+            Set.of("error", "io", "schema", "walk"),
+            "compression",
+            Set.of("error", "io"),
+            "conversation",
+            Set.of("codec", "error", "explain", "frame", "io", "record", "schema"),
+            "explain",
+            Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk"),
+            "frame",
+            Set.of("codec", "error", "io", "schema", "type"),
+            "io",
+            Set.of("error", "record", "type"),
+            "record",
+            Set.of("compression", "error", "io"),
+            "schema",
+            Set.of("error", "type"),
+            "type",
+            Set.of("error", "io"),
+            "walk",
+            Set.of("error", "io", "schema"));
 
     @Test
     void packagesImportWhatTheyMay() throws IOException {

@@ -7,11 +7,11 @@ import static dev.wirecord.conversation.KafkaError.INVALID_SHARE_SESSION_EPOCH;
 import static dev.wirecord.conversation.KafkaError.SHARE_SESSION_LIMIT_REACHED;
 import static dev.wirecord.conversation.KafkaError.SHARE_SESSION_NOT_FOUND;
 
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.Map;
 import java.util.Set;
 

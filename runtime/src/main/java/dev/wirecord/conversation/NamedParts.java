@@ -2,11 +2,11 @@ package dev.wirecord.conversation;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;

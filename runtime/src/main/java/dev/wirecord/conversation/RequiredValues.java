@@ -1,9 +1,9 @@
 package dev.wirecord.conversation;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.wirecord.explain;
 
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.walk.FieldHints;
 
 /** How a part of a frame speaks of its fields. */
 interface Words {

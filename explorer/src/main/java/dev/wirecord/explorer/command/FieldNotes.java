@@ -3,10 +3,10 @@ package dev.wirecord.explorer.command;
 import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explorer.facts.Enumerations;
 import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 

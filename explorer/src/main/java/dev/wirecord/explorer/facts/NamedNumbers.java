@@ -6,8 +6,8 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.NodeKind;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.Optional;
 
 /** Puts the names of numbers into explanations. */

@@ -7,7 +7,7 @@ import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.NamedNumbers;
 import dev.wirecord.explorer.text.VisibleText;
-import dev.wirecord.walk.FieldHints;
+import dev.wirecord.schema.FieldHints;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

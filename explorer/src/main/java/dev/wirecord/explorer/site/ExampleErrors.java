@@ -2,11 +2,11 @@ package dev.wirecord.explorer.site;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.schema.EntityType;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;

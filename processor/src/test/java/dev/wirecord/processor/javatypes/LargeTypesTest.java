@@ -5,9 +5,9 @@ import static dev.wirecord.processor.javatypes.Snippets.roundTrip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

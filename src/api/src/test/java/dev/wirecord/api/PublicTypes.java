@@ -43,10 +43,7 @@ final class PublicTypes {
         try (InputStream descriptor = Files.newInputStream(root.resolve("module-info.class"))) {
             module = ModuleDescriptor.read(descriptor);
         }
-        List<String> exported = module.exports().stream()
-                .filter(export -> !export.isQualified())
-                .map(Exports::source)
-                .toList();
+        List<String> exported = module.exports().stream().map(Exports::source).toList();
         try (Stream<Path> files = Files.walk(root)) {
             return files.map(file -> root.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))

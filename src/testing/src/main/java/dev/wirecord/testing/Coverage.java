@@ -1,7 +1,6 @@
 package dev.wirecord.testing;
 
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.walk.Place;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,9 +51,7 @@ final class Coverage {
         } else if (value != null) {
             paths.add(path);
             if (value instanceof FieldValues struct) {
-                struct.fields()
-                        .forEach(
-                                (name, field) -> addPaths(Difference.child(path, Place.component(name)), field, paths));
+                struct.fields().forEach((name, field) -> addPaths(Difference.schemaChild(path, name), field, paths));
             }
         }
     }

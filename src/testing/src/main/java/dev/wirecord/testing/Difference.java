@@ -15,6 +15,11 @@ record Difference(
         return parent.isEmpty() ? field : parent + "." + field;
     }
 
+    /** Appends a field by its name in the schema, which starts with a capital letter. */
+    static String schemaChild(String parent, String field) {
+        return child(parent, Character.toLowerCase(field.charAt(0)) + field.substring(1));
+    }
+
     /** Compares with {@code equals}, but ignores the sign of zero, which an omitted tagged field loses. */
     static boolean areEqual(@Nullable Object expected, @Nullable Object actual) {
         return Objects.equals(expected, actual) || (isZero(expected) && isZero(actual));

@@ -1,8 +1,8 @@
 package dev.wirecord.testing;
 
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.FieldHints;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,6 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
-import dev.wirecord.walk.Place;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ final class WireComparison {
             for (FieldSchema field : ((StructSchema) type).fields()) {
                 if (field.isPresent(expectedVersion) && field.isPresent(actualVersion)) {
                     compareValues(
-                            Difference.child(path, Place.component(field.name())),
+                            Difference.schemaChild(path, field.name()),
                             field.type(),
                             valueOrDefault(left, field),
                             valueOrDefault(right, field));

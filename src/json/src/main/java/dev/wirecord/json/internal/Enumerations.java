@@ -2,10 +2,10 @@ package dev.wirecord.json.internal;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
-import dev.wirecord.walk.FieldHints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,11 +1,5 @@
-package dev.wirecord.walk;
+package dev.wirecord.schema;
 
-import dev.wirecord.schema.ArrayType;
-import dev.wirecord.schema.DefaultValues;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.FieldType;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
