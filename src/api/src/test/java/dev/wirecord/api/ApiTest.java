@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.json.WirecordJson;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.serde.WirecordSerde;
+import dev.wirecord.testing.RoundTrip;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +46,21 @@ class ApiTest {
     @Test
     void net() throws IOException {
         check("net.txt", describe(KafkaConnection.class, Members::of));
+    }
+
+    @Test
+    void serde() throws IOException {
+        check("serde.txt", describe(WirecordSerde.class, Members::of));
+    }
+
+    @Test
+    void json() throws IOException {
+        check("json.txt", describe(WirecordJson.class, Members::of));
+    }
+
+    @Test
+    void testing() throws IOException {
+        check("testing.txt", describe(RoundTrip.class, Members::of));
     }
 
     @Test
