@@ -55,8 +55,7 @@ public final class Explainer {
                 Objects.requireNonNull(limits, "limits"),
                 Objects.requireNonNull(decompression, "decompression"),
                 Integer.MAX_VALUE,
-                topic -> Optional.empty(),
-                topic -> Optional.empty()));
+                null));
     }
 
     private Explainer(Settings settings) {
@@ -93,7 +92,7 @@ public final class Explainer {
     public Explainer withRecordSchemas(
             Function<String, Optional<MessageSchema>> keys, Function<String, Optional<MessageSchema>> values) {
         return new Explainer(settings.withRecordSchemas(
-                Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values")));
+                new RecordSchemas(Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values"))));
     }
 
     /**

@@ -4,11 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.record.DecompressionLimits;
-import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.type.Uuids;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** What an explainer was told, and what it knows. */
 record Settings(
@@ -18,28 +14,20 @@ record Settings(
         ReadLimits limits,
         DecompressionLimits decompression,
         int atEachEnd,
-        Function<String, Optional<MessageSchema>> keySchemas,
-        Function<String, Optional<MessageSchema>> valueSchemas) {
+        @Nullable RecordSchemas recordSchemas) {
 
     /** These settings with trees that show so many elements of a list at its beginning, and as many at its end. */
     Settings withAtEachEnd(int elements) {
-        return new Settings(registry, known, profile, limits, decompression, elements, keySchemas, valueSchemas);
+        return new Settings(registry, known, profile, limits, decompression, elements, recordSchemas);
     }
 
-    Settings withRecordSchemas(
-            Function<String, Optional<MessageSchema>> keys, Function<String, Optional<MessageSchema>> values) {
-        return new Settings(registry, known, profile, limits, decompression, atEachEnd, keys, values);
+    Settings withRecordSchemas(RecordSchemas schemas) {
+        return new Settings(registry, known, profile, limits, decompression, atEachEnd, schemas);
     }
 
     /** Returns the contents of a topic's records, given its name, its id or null. */
     RecordContents contentsOf(Object topic) {
         RecordContents builtIn = RecordContents.ofTopic(topic, known);
-        if (topic == null) {
-            return builtIn;
-        }
-        String nameOrId = topic instanceof UUID id ? Uuids.toBase64(id) : topic.toString();
-        MessageSchema key = keySchemas.apply(nameOrId).orElse(null);
-        MessageSchema value = valueSchemas.apply(nameOrId).orElse(null);
-        return key == null && value == null ? builtIn : new CustomRecords(key, value, builtIn);
+        return topic == null || recordSchemas == null ? builtIn : recordSchemas.contentsOf(topic, builtIn);
     }
 }
