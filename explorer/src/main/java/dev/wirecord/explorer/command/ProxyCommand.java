@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
             "Stands between clients and a cluster, and prints a line for each request and its answer: time, client,"
                     + " API, sizes, duration and errors. Let the client start at the address that it names.",
             "",
-            "It listens on the loopback address alone. Passwords and tokens are not shown. Ctrl-C ends it."
+            "It listens on the loopback address alone. Passwords and tokens are not shown, except inside record keys"
+                    + " and values. Ctrl-C ends it."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -78,6 +78,9 @@ public final class MessageNames {
     }
 
     private Optional<Api> findApi(String text) {
+        if (findByClassName(text).isPresent()) {
+            return Optional.empty();
+        }
         String typed = CopiedNames.bare(text);
         if (KEY.matcher(typed).matches()) {
             return registry.api(Integer.parseInt(typed));
@@ -90,9 +93,20 @@ public final class MessageNames {
 
     private Optional<CodecEntry> findEntry(String text) {
         String name = alone(text);
-        return registry.entries().stream()
-                .filter(entry -> entry.name().equalsIgnoreCase(name))
-                .findFirst();
+        return findByClassName(text)
+                .or(() -> registry.entries().stream()
+                        .filter(entry -> entry.name().equalsIgnoreCase(name))
+                        .findFirst());
+    }
+
+    /** Finds a message by its qualified class name, which tells a record such as Heartbeat from the API. */
+    private Optional<CodecEntry> findByClassName(String text) {
+        String name = text.replace('$', '.');
+        return name.contains(".")
+                ? registry.entries().stream()
+                        .filter(entry -> entry.recordName().replace('$', '.').equals(name))
+                        .findFirst()
+                : Optional.empty();
     }
 
     private static String alone(String text) {

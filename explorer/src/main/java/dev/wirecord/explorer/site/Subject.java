@@ -9,6 +9,8 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -50,13 +52,21 @@ public record Subject(String name, int apiKey, List<MessageSchema> messages) {
 
     /** The messages that are neither requests nor responses, by name. */
     static List<Subject> others(CodecRegistry registry) {
+        // File names ignore case on macOS and Windows.
+        Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        taken.addAll(List.of("index", "search", "explain", "errors", "releases", "enumerations"));
+        registry.apis().forEach(api -> taken.add(api.name()));
         return registry.entries().stream()
                 .filter(entry -> entry.type() != MessageType.REQUEST && entry.type() != MessageType.RESPONSE)
                 .filter(Subject::hasVersions)
                 .map(entry -> registry.codec(entry.name()).schema())
-                .map(schema -> new Subject(schema.name(), schema.apiKey(), List.of(schema)))
+                .map(schema -> new Subject(unique(schema.name(), taken), schema.apiKey(), List.of(schema)))
                 .sorted((a, b) -> a.name().compareTo(b.name()))
                 .toList();
+    }
+
+    private static String unique(String name, Set<String> taken) {
+        return taken.add(name) ? name : unique(name + "-data", taken);
     }
 
     /** Whether it is an API, whose messages travel in frames. */

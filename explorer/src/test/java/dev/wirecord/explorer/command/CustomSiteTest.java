@@ -44,6 +44,20 @@ class CustomSiteTest {
     }
 
     @Test
+    void aMessageNamedLikeAnApiStaysSeparate(@TempDir Path classes) throws IOException {
+        Shop.compile(classes, "Heartbeat");
+        Run.of("site", "-cp", classes.toString(), "-o", pages.toString()).expect(0);
+
+        assertContains(Files.readString(pages.resolve("Heartbeat-v1.html")), "GenerationId");
+        assertContains(Files.readString(pages.resolve("Heartbeat-data-v1.html")), "PAID");
+        assertContains(
+                Run.of("schema", "shop.Heartbeat", "-cp", classes.toString())
+                        .expect(0)
+                        .out(),
+                "PAID");
+    }
+
+    @Test
     void failsWithoutCustomMessages() {
         assertContains(
                 Run.of("site", "--custom-only", "-o", pages.toString())

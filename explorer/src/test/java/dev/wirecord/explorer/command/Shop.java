@@ -47,9 +47,14 @@ final class Shop {
 
     /** Compiles the project into a directory. */
     static void compile(Path classes) throws IOException {
+        compile(classes, "Order");
+    }
+
+    /** Compiles the project with another name for its message. */
+    static void compile(Path classes, String message) throws IOException {
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve(CodecProvider.class.getName()), "shop.Codecs\n");
-        Path source = Files.writeString(classes.resolve("Codecs.java"), SOURCE);
+        Path source = Files.writeString(classes.resolve("Codecs.java"), SOURCE.replace("Order", message));
         assertEquals(
                 0,
                 ToolProvider.getSystemJavaCompiler()
