@@ -99,7 +99,8 @@ final class CodecCheck<T> {
             String reason = iterations == 0 ? "iterations is 0" : "every random value was rejected";
             throw report.error(
                     version,
-                    "nothing was checked, because " + reason + ". Pass an example that this version can encode",
+                    "nothing was checked, because " + reason + ". Pass an example that this version can encode"
+                            + ", and check that the fields it lacks have valid defaults",
                     coverage.rejection(""));
         }
         Optional<String> gap = coverage.gap();

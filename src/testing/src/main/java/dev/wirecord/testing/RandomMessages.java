@@ -35,6 +35,8 @@ final class RandomMessages {
     private static final int VALUE_BUDGET = 200;
     private static final List<KafkaError> ERRORS = List.of(KafkaError.values());
 
+    private static final String PUNCTUATION = "&<>,;:/.%+=|_#'\"\\\n\t";
+
     private final MessageSchema schema;
     private final int version;
     private final Chance chance;
@@ -97,6 +99,10 @@ final class RandomMessages {
         if (FieldHints.isKafkaError(field)) {
             return chance.of(ERRORS).code();
         }
+        if (type == ScalarType.STRING && edgeCases && chance.permille(200)) {
+            // Reveals faults in escaping and splitting.
+            return word() + PUNCTUATION.substring(chance.of(0, chance.below(PUNCTUATION.length()))) + word();
+        }
         Object scalar = edgeCases ? scalars.draw((ScalarType) type, budget > 0) : ordinary((ScalarType) type);
         return scalar instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : scalar;
     }
@@ -108,7 +114,7 @@ final class RandomMessages {
         Set<Object> keys = new HashSet<>();
         List<Object> elements = new ArrayList<>();
         for (int left = arraySize(); left > 0; left--) {
-            Object value = value(field, element);
+            Object value = allowsDuplicates && elements.size() == 1 ? elements.get(0) : value(field, element);
             if (keys.add(isMap ? ((FieldValues) value).get("Key") : value) || allowsDuplicates) {
                 elements.add(value);
             }

@@ -118,4 +118,29 @@ class FaultyRecordsTest {
                 assertFails(RoundTrip.of(Growing.class).examples(example), "expected: ...x", "x\\u001b\\u000a//\"");
         assertTrue(message.length() < 500, message);
     }
+
+    @KafkaMessage(type = DATA, versions = "0")
+    record Escaped(String text) {
+        Escaped {
+            text = text.replace("&", "&amp;");
+        }
+    }
+
+    @Test
+    void findsRepeatedEscaping() {
+        assertFails(RoundTrip.of(Escaped.class), "Escaped v0", "text");
+    }
+
+    @KafkaMessage(type = DATA, versions = "0")
+    record Deduplicated(List<String> labels) {
+        @Override
+        public List<String> labels() {
+            return labels.stream().distinct().toList();
+        }
+    }
+
+    @Test
+    void findsAnAccessorThatDropsDuplicates() {
+        assertFails(RoundTrip.of(Deduplicated.class), "Deduplicated v0", "labels");
+    }
 }
