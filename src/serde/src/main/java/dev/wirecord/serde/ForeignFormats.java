@@ -22,7 +22,7 @@ final class ForeignFormats {
 
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*[{\\[\"]");
 
-    private static final Pattern TEXT = Pattern.compile("[\\p{Print}\\s]+");
+    private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Print}\\s]+");
 
     private ForeignFormats() {}
 
@@ -50,7 +50,7 @@ final class ForeignFormats {
                 : 0;
         return id > 0 && id <= MAX_LIKELY_SCHEMA_ID
                 ? Optional.of("the data is in the Schema Registry wire format (magic byte 0, schema id " + id
-                        + "), which starts like version 0")
+                        + "), or is version 0 data that is truncated or of another message")
                 : Optional.empty();
     }
 

@@ -137,7 +137,17 @@ class SerdeTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"{\"item\":\"secret é\"}", "[1]", "\r\n\t {}", "\uFEFF{}", "\"secret\"", "7", "null", "secret"})
+            strings = {
+                "{\"item\":\"secret é\"}",
+                "[1]",
+                "\r\n\t {}",
+                "\uFEFF{}",
+                "\"secret\"",
+                "7",
+                "null",
+                "secret",
+                "größe"
+            })
     void namesJsonAsTheLikelyCause(String json) {
         String message = fails(
                 KafkaCodecException.class,
