@@ -2,9 +2,9 @@ package dev.wirecord.net;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import java.util.Map;
@@ -22,7 +22,6 @@ final class BrokerFallback implements Fallback {
     /** What clients and their versions may be called (KIP-511). */
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?");
 
-    private static final Frames FRAMES = new Frames(BuiltIns.REGISTRY);
     private static final int FIRST_WITH_SOFTWARE = 3;
 
     private final int broker;
@@ -48,7 +47,7 @@ final class BrokerFallback implements Fallback {
     @Override
     public KafkaError check(Exchange exchange) {
         ApiVersionsRequest request =
-                (ApiVersionsRequest) exchange.request(FRAMES).body();
+                (ApiVersionsRequest) exchange.request(Catalog.FRAMES).body();
         boolean isNamed = exchange.id().apiVersion() < FIRST_WITH_SOFTWARE
                 || (SOFTWARE.matcher(request.clientSoftwareName()).matches()
                         && SOFTWARE.matcher(request.clientSoftwareVersion()).matches());

@@ -1,5 +1,8 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Acceptor;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
 import java.io.IOException;
@@ -22,7 +25,7 @@ final class BrokerPort {
     private boolean isOpen;
 
     /** Takes a port, which ends all connections at first. */
-    BrokerPort(Listener listener, Speaker speaker, Exchanges exchanges, Executor threads, ClusterLock lock)
+    BrokerPort(ListenerConfig listener, Speaker speaker, Exchanges exchanges, Executor threads, ClusterLock lock)
             throws IOException {
         this.lock = lock;
         acceptor = Acceptor.start(

@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
@@ -35,7 +36,7 @@ final class BrokerPorts {
             ExecutorService threads)
             throws IOException {
         this.threads = threads;
-        Listener listener = options.listener();
+        ListenerConfig listener = options.listener();
         answers = new Answers(registry, rules);
         try {
             while (ports.size() < options.brokers()) {

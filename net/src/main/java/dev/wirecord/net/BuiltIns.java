@@ -1,23 +1,16 @@
 package dev.wirecord.net;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.ResponseHeader;
-import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
+import dev.wirecord.net.internal.Catalog;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** What a server answers to one client without a rule: which versions it has, and whether the client may log in. */
 final class BuiltIns {
-
-    /** Kafka's own records, whatever the server's registry has in their place. */
-    static final CodecRegistry REGISTRY = CodecRegistry.of(new KafkaCodecs());
-
-    private static final Frames FRAMES = new Frames(REGISTRY);
 
     private final OfferedVersions offered;
     private final ServerLogin login;
@@ -37,7 +30,7 @@ final class BuiltIns {
         if (!login.isRequired() || (apiKey != ApiKeys.SASL_HANDSHAKE && apiKey != ApiKeys.SASL_AUTHENTICATE)) {
             return Optional.empty();
         }
-        Object request = exchange.request(FRAMES).body();
+        Object request = exchange.request(Catalog.FRAMES).body();
         Object response = request instanceof SaslHandshakeRequest handshake
                 ? login.begin(handshake, exchange.id().apiVersion())
                 : login.proceed((SaslAuthenticateRequest) request);
@@ -46,6 +39,6 @@ final class BuiltIns {
 
     private static ByteBuffer encode(Exchange exchange, int version, Object response) {
         ResponseHeader header = new ResponseHeader(exchange.id().correlationId());
-        return ByteBuffer.wrap(FRAMES.encodeResponse(exchange.id().apiKey(), version, header, response));
+        return ByteBuffer.wrap(Catalog.FRAMES.encodeResponse(exchange.id().apiKey(), version, header, response));
     }
 }

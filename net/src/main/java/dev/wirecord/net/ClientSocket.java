@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.Transport;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,19 +16,19 @@ final class ClientSocket {
     /** Many more than any client sends ahead. A client that never reads its answers is not read either. */
     private static final int MOST_OPEN = 1000;
 
-    private final Wire wire;
+    private final Transport wire;
     private final Conversation conversation;
     private final Exchanges exchanges;
     private boolean isClosed;
 
-    ClientSocket(Wire wire, String address, Exchanges exchanges) {
+    ClientSocket(Transport wire, String address, Exchanges exchanges) {
         this.wire = wire;
         this.conversation = new Conversation(address);
         this.exchanges = exchanges;
     }
 
     /** Reads requests until the client has no more to say, or the connection is closed. */
-    void read(ReadLimits limits, Wire.FrameHandler handler) throws IOException {
+    void read(ReadLimits limits, Transport.FrameHandler handler) throws IOException {
         wire.read(limits, frame -> {
             awaitRoom();
             handler.handle(frame);
@@ -35,7 +36,7 @@ final class ClientSocket {
     }
 
     /** Reads requests as {@link #read} does, where nobody else speaks with the client. */
-    void serve(ReadLimits limits, Wire.FrameHandler handler) throws IOException {
+    void serve(ReadLimits limits, Transport.FrameHandler handler) throws IOException {
         try {
             read(limits, handler);
         } finally {

@@ -4,6 +4,9 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.ProtocolDetector;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Moment;
 import java.io.IOException;
@@ -25,7 +28,7 @@ final class Connection {
     private static final int LARGE = 1 << 16;
 
     private final ClientSocket client;
-    private final Wire upstream;
+    private final Transport upstream;
     private final ProxiedBroker broker;
     private final Responder responder;
     private final Relay relay;
@@ -35,7 +38,7 @@ final class Connection {
 
     private final FetchSessions sessions = new FetchSessions();
 
-    Connection(ClientSocket client, Wire upstream, ProxiedBroker broker, Responder responder, Relay relay) {
+    Connection(ClientSocket client, Transport upstream, ProxiedBroker broker, Responder responder, Relay relay) {
         this.client = client;
         this.upstream = upstream;
         this.broker = broker;
@@ -115,7 +118,7 @@ final class Connection {
                 }
             }
         } catch (IOException | RejectedExecutionException e) {
-            if (ForeignProtocol.isReason(e)) {
+            if (ProtocolDetector.isReason(e)) {
                 LOG.log(Level.WARNING, "cannot speak with " + broker.own() + ": " + e.getMessage());
             } else {
                 LOG.log(Level.DEBUG, "the connection to a broker ended", e);

@@ -5,6 +5,7 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.transport.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

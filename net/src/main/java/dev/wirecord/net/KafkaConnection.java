@@ -6,6 +6,9 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.NegotiatedVersions;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.client.InFlightRequests;
+import dev.wirecord.net.internal.client.RequestSender;
+import dev.wirecord.net.internal.transport.Endpoint;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -41,18 +44,18 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class KafkaConnection implements AutoCloseable {
 
-    private final Pipeline pipeline;
+    private final InFlightRequests pipeline;
     private final CodecRegistry registry;
     private final List<ApiVersionRange> served;
     private final NegotiatedVersions versions;
-    private final Caller caller;
+    private final RequestSender caller;
 
-    KafkaConnection(Pipeline pipeline, CodecRegistry registry, List<ApiVersionRange> served, String clientId) {
+    KafkaConnection(InFlightRequests pipeline, CodecRegistry registry, List<ApiVersionRange> served, String clientId) {
         this.pipeline = pipeline;
         this.registry = registry;
         this.served = served;
         this.versions = registry.negotiate(served);
-        this.caller = new Caller(pipeline, registry, clientId);
+        this.caller = new RequestSender(pipeline, registry, clientId);
     }
 
     /**

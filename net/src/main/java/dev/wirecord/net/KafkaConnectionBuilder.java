@@ -2,6 +2,12 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.client.ClientHandshake;
+import dev.wirecord.net.internal.client.InFlightRequests;
+import dev.wirecord.net.internal.client.Reauthenticator;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +125,7 @@ public final class KafkaConnectionBuilder {
         CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;
         Deadline deadline = Deadline.in(connectTimeout);
         try {
-            Pipeline pipeline = Pipeline.start(broker, Dialer.dial(broker, tls, deadline));
+            InFlightRequests pipeline = InFlightRequests.start(broker, Dialer.dial(broker, tls, deadline));
             try {
                 List<ApiVersionRange> served = greet(pipeline, deadline);
                 pipeline.limit(requestTimeout);
@@ -133,11 +139,11 @@ public final class KafkaConnectionBuilder {
         }
     }
 
-    private List<ApiVersionRange> greet(Pipeline pipeline, Deadline deadline) throws IOException {
-        Login login = Login.first(pipeline, clientId, deadline);
+    private List<ApiVersionRange> greet(InFlightRequests pipeline, Deadline deadline) throws IOException {
+        ClientHandshake login = ClientHandshake.first(pipeline, clientId, deadline);
         List<ApiVersionRange> served = versions == null ? login.askVersions() : versions;
         if (sasl != null) {
-            new Session(pipeline, sasl, served, clientId, connectTimeout).begin(login);
+            new Reauthenticator(pipeline, sasl, served, clientId, connectTimeout).begin(login);
         }
         return served;
     }

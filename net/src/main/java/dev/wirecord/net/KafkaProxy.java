@@ -2,6 +2,12 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Threads;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +60,7 @@ public final class KafkaProxy implements ScriptedBroker {
     private final ProxiedCluster cluster;
     private final ProxiedBroker start;
 
-    KafkaProxy(List<Endpoint> brokers, Listener listener, @Nullable SSLContext clusterTls) {
+    KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
         CodecRegistry registry = CodecRegistry.load();
         this.clusterTls = clusterTls;
         exchanges = new Exchanges(registry);
@@ -128,9 +134,9 @@ public final class KafkaProxy implements ScriptedBroker {
         exchanges.close(threads);
     }
 
-    private void relay(Wire wire, String address, ProxiedBroker broker) throws IOException {
+    private void relay(Transport wire, String address, ProxiedBroker broker) throws IOException {
         ClientSocket client = new ClientSocket(wire, address, exchanges);
-        Wire upstream = dial(broker);
+        Transport upstream = dial(broker);
         try {
             Responder responder = new Responder(client, answers, threads);
             Connection connection = new Connection(client, upstream, broker, responder, relay);
@@ -150,14 +156,14 @@ public final class KafkaProxy implements ScriptedBroker {
         }
     }
 
-    private Wire dial(ProxiedBroker broker) throws IOException {
+    private Transport dial(ProxiedBroker broker) throws IOException {
         IOException failure = new IOException("Nobody has said yet where this broker is.");
         List<Endpoint> choice = broker.own();
         for (int i = 0; i < choice.size(); i++) {
             Endpoint own = choice.get(i);
             boolean isLast = i == choice.size() - 1;
             try {
-                Wire upstream =
+                Transport upstream =
                         Dialer.dial(own, clusterTls, Deadline.in(isLast ? CONNECT_TIMEOUT : FIRST_CONNECT_TIMEOUT));
                 broker.prefer(own);
                 return upstream;

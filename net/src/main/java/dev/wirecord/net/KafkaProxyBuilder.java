@@ -1,5 +1,7 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaProxyBuilder {
 
     private final List<Endpoint> brokers;
-    private InetSocketAddress address = Listener.LOCAL.address();
+    private InetSocketAddress address = ListenerConfig.LOCAL.address();
     private @Nullable String advertisedHost;
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
@@ -75,7 +77,7 @@ public final class KafkaProxyBuilder {
      * @throws UncheckedIOException when nobody can listen on that address
      */
     public KafkaProxy start() {
-        Listener listener = new Listener(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
+        ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
         return new KafkaProxy(brokers, listener, clusterTls);
     }
 }

@@ -2,6 +2,10 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.Acceptor;
+import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Threads;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +36,7 @@ public final class KafkaServer implements ScriptedBroker {
     private final Supplier<ServerLogin> logins;
     private final Acceptor acceptor;
 
-    KafkaServer(CodecRegistry registry, Listener listener, ReadLimits limits, Supplier<ServerLogin> logins)
+    KafkaServer(CodecRegistry registry, ListenerConfig listener, ReadLimits limits, Supplier<ServerLogin> logins)
             throws IOException {
         this.exchanges = new Exchanges(registry);
         this.answers = new Answers(registry, rules);
@@ -56,7 +60,7 @@ public final class KafkaServer implements ScriptedBroker {
         return new KafkaServerBuilder();
     }
 
-    private void serve(Wire wire, String address) throws IOException {
+    private void serve(Transport wire, String address) throws IOException {
         ClientSocket client = new ClientSocket(wire, address, exchanges);
         Responder responder = new Responder(client, answers, threads);
         ServerConnection connection =

@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +27,7 @@ public final class KafkaServerBuilder {
 
     private static final int MAX_PORT = (1 << 16) - 1;
 
-    private InetSocketAddress address = Listener.LOCAL.address();
+    private InetSocketAddress address = ListenerConfig.LOCAL.address();
     private @Nullable String advertisedHost;
     private int advertisedPort;
     private @Nullable SSLContext tls;
@@ -129,7 +130,7 @@ public final class KafkaServerBuilder {
         try {
             return new KafkaServer(
                     registry == null ? CodecRegistry.load() : registry,
-                    new Listener(address, advertisedHost, advertisedPort, tls, wantsCertificates, idleTimeout),
+                    new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, idleTimeout),
                     ReadLimits.DEFAULT.withMaxFrameBytes(maxRequestBytes),
                     () -> new ServerLogin(users, session));
         } catch (IOException e) {

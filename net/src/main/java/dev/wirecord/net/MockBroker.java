@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;

@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
 import dev.wirecord.net.sasl.SaslUsers;
@@ -26,7 +27,7 @@ public final class MockBrokerBuilder {
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
 
-    private InetSocketAddress address = Listener.LOCAL.address();
+    private InetSocketAddress address = ListenerConfig.LOCAL.address();
     private @Nullable String advertisedHost;
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
@@ -50,8 +51,8 @@ public final class MockBrokerBuilder {
         return maxStoredBytes;
     }
 
-    Listener listener() {
-        return new Listener(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
+    ListenerConfig listener() {
+        return new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
     }
 
     ServerLogin newLogin() {

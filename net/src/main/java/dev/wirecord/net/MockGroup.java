@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Refusal;

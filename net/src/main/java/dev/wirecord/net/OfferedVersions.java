@@ -12,6 +12,7 @@ import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.util.List;
@@ -80,12 +81,12 @@ final class OfferedVersions {
     }
 
     private static boolean isKnown(RequestId id) {
-        return versions(BuiltIns.REGISTRY, ApiKeys.API_VERSIONS).contains(id.apiVersion());
+        return versions(Catalog.REGISTRY, ApiKeys.API_VERSIONS).contains(id.apiVersion());
     }
 
     private List<ApiVersion> apis() {
         Map<Integer, Versions> served = new TreeMap<>();
-        builtIn.forEach(apiKey -> served.put(apiKey, versions(BuiltIns.REGISTRY, apiKey)));
+        builtIn.forEach(apiKey -> served.put(apiKey, versions(Catalog.REGISTRY, apiKey)));
         answers.apis().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
         served.putAll(others);
         return served.entrySet().stream()

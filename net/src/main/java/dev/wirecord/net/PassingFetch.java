@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -22,15 +23,15 @@ final class PassingFetch {
     private static final int UNKNOWN_TAG = 127;
 
     private final int version;
-    private final PassingFrame frame;
+    private final StreamedFrame frame;
 
-    private PassingFetch(int version, PassingFrame frame) {
+    private PassingFetch(int version, StreamedFrame frame) {
         this.version = version;
         this.frame = frame;
     }
 
     /** Passes on all that can have addresses. The rest of the frame is left, and all of it in versions without them. */
-    static void pass(MessageSchema response, int version, PassingFrame frame) throws IOException {
+    static void pass(MessageSchema response, int version, StreamedFrame frame) throws IOException {
         if (response.body().fields().stream().anyMatch(field -> isAddresses(field, version))) {
             PassingFetch walk = new PassingFetch(version, frame);
             frame.pass(Integer.BYTES);

@@ -1,5 +1,9 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Acceptor;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -23,10 +27,10 @@ public final class ProxiedBroker {
 
     /** What is done with a client that connects to a broker. */
     interface Session {
-        void run(Wire client, String address, ProxiedBroker broker) throws IOException;
+        void run(Transport client, String address, ProxiedBroker broker) throws IOException;
     }
 
-    private final Listener listener;
+    private final ListenerConfig listener;
     private final Session session;
     private final Executor threads;
     private final Endpoint address;
@@ -40,7 +44,7 @@ public final class ProxiedBroker {
      *
      * @throws IOException when nobody can listen there
      */
-    ProxiedBroker(Listener listener, Session session, Executor threads) throws IOException {
+    ProxiedBroker(ListenerConfig listener, Session session, Executor threads) throws IOException {
         this.session = session;
         this.threads = threads;
         Acceptor first = Acceptor.start(listener, this::run, threads);
@@ -49,7 +53,7 @@ public final class ProxiedBroker {
         this.address = first.address();
     }
 
-    private void run(Wire client, String from) throws IOException {
+    private void run(Transport client, String from) throws IOException {
         session.run(client, from, this);
     }
 

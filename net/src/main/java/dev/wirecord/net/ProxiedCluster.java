@@ -1,6 +1,8 @@
 package dev.wirecord.net;
 
 import dev.wirecord.conversation.BrokerAddress;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -14,7 +16,7 @@ final class ProxiedCluster {
 
     private static final int MAX_PORT = (1 << 16) - 1;
 
-    private final Listener first;
+    private final ListenerConfig first;
     private final ProxiedBroker.Session session;
     private final Executor threads;
     private final List<ProxiedBroker> all = new ArrayList<>();
@@ -26,7 +28,7 @@ final class ProxiedCluster {
     private int nextPort;
 
     /** Takes ports upwards from the listener's, or any free ones where that is 0. */
-    ProxiedCluster(Listener first, ProxiedBroker.Session session, Executor threads) {
+    ProxiedCluster(ListenerConfig first, ProxiedBroker.Session session, Executor threads) {
         this.first = first;
         this.session = session;
         this.threads = threads;

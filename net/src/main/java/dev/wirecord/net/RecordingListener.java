@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingWriter;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.transport.Transport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -42,6 +43,6 @@ final class RecordingListener implements Consumer<Exchange>, Closeable {
     @Override
     public void close() {
         isClosed = true;
-        Wire.close(writer);
+        Transport.close(writer);
     }
 }

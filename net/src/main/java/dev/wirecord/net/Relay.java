@@ -9,6 +9,8 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.schema.MessageType;
 import java.io.IOException;
@@ -127,7 +129,7 @@ final class Relay {
     Optional<ByteBuffer> pass(Exchange exchange, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
         ByteBuffer copy = size <= MOST_KEPT ? ByteBuffer.allocate(size) : null;
-        PassingFrame frame = frames.passTo(client, copy);
+        StreamedFrame frame = frames.passTo(client, copy);
         if (exchange.id().apiKey() == ApiKeys.FETCH) {
             try {
                 PassingFetch.pass(

@@ -12,6 +12,7 @@ import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.oracle.broker.SharedBroker;

@@ -28,6 +28,7 @@ import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.rule.Moment;
 import java.io.DataInputStream;
 import java.io.IOException;

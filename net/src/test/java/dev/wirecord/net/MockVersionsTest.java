@@ -40,6 +40,7 @@ import dev.wirecord.kafka.OffsetForLeaderEpochRequest_OffsetForLeaderTopicBuilde
 import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;

@@ -8,6 +8,8 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.kafka.KafkaCodecs;
+import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.schema.MessageSchema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -137,7 +139,7 @@ class PassingFetchTest {
         ByteBuffer copy = ByteBuffer.allocate(frame.length);
         FrameInput in = new FrameInput(new ByteArrayInputStream(frame), Answers.LIMITS);
         in.next();
-        PassingFrame passing = in.passTo(out, copy);
+        StreamedFrame passing = in.passTo(out, copy);
         if (isDamaged) {
             assertThrows(MalformedMessageException.class, () -> PassingFetch.pass(RESPONSE, version, passing));
         } else {

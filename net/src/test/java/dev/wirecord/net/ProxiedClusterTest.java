@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.net.ConnectException;
 import java.net.InetAddress;

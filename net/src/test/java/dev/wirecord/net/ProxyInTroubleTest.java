@@ -9,6 +9,9 @@ import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.internal.transport.Acceptor;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.rule.Moment;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -230,8 +233,8 @@ class ProxyInTroubleTest {
     @Test
     void aPortLivesOnWhenThereWasNoThreadForAClient() throws Exception {
         List<Integer> tasks = new ArrayList<>();
-        Acceptor acceptor =
-                Acceptor.start(Listener.LOCAL, (client, from) -> client.out().write(1), task -> {
+        Acceptor acceptor = Acceptor.start(
+                ListenerConfig.LOCAL, (client, from) -> client.out().write(1), task -> {
                     tasks.add(tasks.size());
                     if (tasks.size() == 2) {
                         throw new OutOfMemoryError("unable to create native thread");

@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.transport.Endpoint;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;

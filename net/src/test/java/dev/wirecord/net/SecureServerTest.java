@@ -14,6 +14,7 @@ import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.UncheckedIOException;

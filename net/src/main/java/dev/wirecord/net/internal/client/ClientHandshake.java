@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.codec.CodecRegistry;
@@ -11,6 +11,9 @@ import dev.wirecord.kafka.SaslAuthenticateRequestBuilder;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -28,11 +31,11 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /** What is said on a connection before its first call: which versions the broker has, and who the client is. */
-final class Login {
+public final class ClientHandshake {
 
-    private static final Logger LOG = System.getLogger(Login.class.getName());
+    private static final Logger LOG = System.getLogger(ClientHandshake.class.getName());
 
-    private static final CodecRegistry REGISTRY = BuiltIns.REGISTRY;
+    private static final CodecRegistry REGISTRY = Catalog.REGISTRY;
 
     private static final String SOFTWARE = "wirecord";
 
@@ -40,27 +43,28 @@ final class Login {
     private static final int HANDSHAKE_VERSION = 1;
 
     private final Endpoint broker;
-    private final Caller caller;
+    private final RequestSender caller;
     private final Deadline deadline;
 
-    private Login(Pipeline pipeline, Caller.Sender sender, String clientId, Deadline deadline) {
+    private ClientHandshake(
+            InFlightRequests pipeline, RequestSender.Sender sender, String clientId, Deadline deadline) {
         this.broker = pipeline.broker();
-        this.caller = new Caller(pipeline, sender, REGISTRY, clientId);
+        this.caller = new RequestSender(pipeline, sender, REGISTRY, clientId);
         this.deadline = deadline;
     }
 
     /** The first login, before anything else is said. */
-    static Login first(Pipeline pipeline, String clientId, Deadline deadline) {
-        return new Login(pipeline, pipeline::send, clientId, deadline);
+    public static ClientHandshake first(InFlightRequests pipeline, String clientId, Deadline deadline) {
+        return new ClientHandshake(pipeline, pipeline::send, clientId, deadline);
     }
 
     /** A later one, between other calls. */
-    static Login again(Pipeline pipeline, String clientId, Deadline deadline) {
-        return new Login(pipeline, pipeline::sendFirst, clientId, deadline);
+    static ClientHandshake again(InFlightRequests pipeline, String clientId, Deadline deadline) {
+        return new ClientHandshake(pipeline, pipeline::sendFirst, clientId, deadline);
     }
 
     /** Asks in the newest version, and then once more in the newest that the broker has (KIP-511). */
-    List<ApiVersionRange> askVersions() throws IOException {
+    public List<ApiVersionRange> askVersions() throws IOException {
         int newest = REGISTRY.codec(ApiVersionsRequest.class).versions().highest();
         ApiVersionsResponse response = askVersions(newest);
         if (response.errorCode() == KafkaError.UNSUPPORTED_VERSION.code()) {
@@ -87,7 +91,7 @@ final class Login {
 
     /** Brokers refuse an empty version. */
     private static String softwareVersion() {
-        String version = Login.class.getPackage().getImplementationVersion();
+        String version = ClientHandshake.class.getPackage().getImplementationVersion();
         return version == null ? "unknown" : version;
     }
 

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to brokers. */
-final class Dialer {
+public final class Dialer {
 
     private Dialer() {}
 
@@ -24,13 +24,13 @@ final class Dialer {
      *
      * @param tls what the broker's certificate is checked with, or null to speak without TLS
      */
-    static Wire dial(Endpoint broker, @Nullable SSLContext tls, Deadline deadline) throws IOException {
+    public static Transport dial(Endpoint broker, @Nullable SSLContext tls, Deadline deadline) throws IOException {
         Socket socket = connect(broker, deadline);
         try {
             socket.setTcpNoDelay(true);
-            return new Wire(socket, tls == null ? socket : secure(socket, broker, tls, deadline));
+            return new Transport(socket, tls == null ? socket : secure(socket, broker, tls, deadline));
         } catch (IOException | RuntimeException e) {
-            Wire.close(socket);
+            Transport.close(socket);
             throw e;
         }
     }
@@ -45,10 +45,10 @@ final class Dialer {
                 socket.connect(new InetSocketAddress(address, broker.port()), millis);
                 return socket;
             } catch (SocketTimeoutException e) {
-                Wire.close(socket);
+                Transport.close(socket);
                 throw deadline.isOver(broker);
             } catch (IOException e) {
-                Wire.close(socket);
+                Transport.close(socket);
                 failure = new IOException("Cannot connect to " + broker + ": " + e.getMessage(), e);
             }
         }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
  * How soon a broker answers. One on the same machine takes less time than the system needs to wake a thread, so whoever waits for
  * it stays awake for a moment.
  */
-final class Pace {
+final class SpinWait {
 
     private static final long MOMENT_NANOS = 100_000;
 

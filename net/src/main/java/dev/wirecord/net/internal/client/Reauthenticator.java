@@ -1,6 +1,7 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The time for which a broker lets a client stay. It is renewed with a new login, which nothing else may interrupt. */
-final class Session implements Pipeline.Renewal {
+public final class Reauthenticator implements InFlightRequests.Renewal {
 
     /** How much of a session is used, so that a request on its way does not come too late. */
     private static final double USED = 0.85;
@@ -17,7 +18,7 @@ final class Session implements Pipeline.Renewal {
     /** Brokers refuse to renew a session again any sooner. */
     private static final long BETWEEN_RENEWALS_MS = 1000;
 
-    private final Pipeline pipeline;
+    private final InFlightRequests pipeline;
     private final SaslLogin credentials;
     private final List<ApiVersionRange> served;
     private final String clientId;
@@ -27,8 +28,8 @@ final class Session implements Pipeline.Renewal {
     private boolean isRenewed;
     private long renewedAt;
 
-    Session(
-            Pipeline pipeline,
+    public Reauthenticator(
+            InFlightRequests pipeline,
             SaslLogin credentials,
             List<ApiVersionRange> served,
             String clientId,
@@ -41,7 +42,7 @@ final class Session implements Pipeline.Renewal {
     }
 
     /** Logs in for the first time, and from then on whenever a request would come too late. */
-    void begin(Login login) throws IOException {
+    public void begin(ClientHandshake login) throws IOException {
         logIn(login);
         if (!used.isZero()) {
             pipeline.renewWith(this);
@@ -58,7 +59,7 @@ final class Session implements Pipeline.Renewal {
         if (isRenewed) {
             awaitInterval();
         }
-        logIn(Login.again(pipeline, clientId, Deadline.in(loginTimeout)));
+        logIn(ClientHandshake.again(pipeline, clientId, Deadline.in(loginTimeout)));
         renewedAt = System.nanoTime();
         isRenewed = true;
     }
@@ -77,7 +78,7 @@ final class Session implements Pipeline.Renewal {
         }
     }
 
-    private void logIn(Login login) throws IOException {
+    private void logIn(ClientHandshake login) throws IOException {
         // Counted from before the broker does, which begins when it lets the client in.
         start = System.nanoTime();
         used = Duration.ofMillis(

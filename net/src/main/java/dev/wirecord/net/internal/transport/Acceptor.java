@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.error.KafkaCodecException;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** A port, and the connections that came to it. */
-final class Acceptor {
+public final class Acceptor {
 
     private static final Logger LOG = System.getLogger(Acceptor.class.getName());
 
@@ -22,24 +22,24 @@ final class Acceptor {
     private static final int PAUSE_MS = 200;
 
     /** What is done with a connection, for as long as it lasts. */
-    interface Session {
+    public interface Session {
 
         /**
          * Speaks with a client.
          *
          * @param address where it comes from
          */
-        void run(Wire client, String address) throws IOException;
+        void run(Transport client, String address) throws IOException;
     }
 
     private final ServerSocket server;
-    private final Listener listener;
+    private final ListenerConfig listener;
     private final Session session;
     private final Executor threads;
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final CountDownLatch end = new CountDownLatch(1);
 
-    private Acceptor(ServerSocket server, Listener listener, Session session, Executor threads) {
+    private Acceptor(ServerSocket server, ListenerConfig listener, Session session, Executor threads) {
         this.server = server;
         this.listener = listener;
         this.session = session;
@@ -51,12 +51,12 @@ final class Acceptor {
      *
      * @throws IOException when nobody can listen there
      */
-    static Acceptor start(Listener listener, Session session, Executor threads) throws IOException {
+    public static Acceptor start(ListenerConfig listener, Session session, Executor threads) throws IOException {
         ServerSocket server = new ServerSocket();
         try {
             server.bind(listener.address());
         } catch (IOException e) {
-            Wire.close(server);
+            Transport.close(server);
             Endpoint here = new Endpoint(
                     listener.address().getHostString(), listener.address().getPort());
             throw new IOException("Cannot listen on " + here + ": " + e.getMessage(), e);
@@ -67,18 +67,18 @@ final class Acceptor {
             return acceptor;
         } catch (RejectedExecutionException e) {
             // All is being closed, and nobody would give the port back later.
-            Wire.close(server);
+            Transport.close(server);
             throw e;
         }
     }
 
     /** Where clients reach the port. */
-    Endpoint address() {
+    public Endpoint address() {
         return listener.advertised(server.getLocalPort());
     }
 
     /** The port itself, whatever clients are told. */
-    int port() {
+    public int port() {
         return server.getLocalPort();
     }
 
@@ -106,7 +106,7 @@ final class Acceptor {
         } finally {
             if (!hasBegun) {
                 clients.remove(client);
-                Wire.close(client);
+                Transport.close(client);
             }
         }
     }
@@ -138,7 +138,7 @@ final class Acceptor {
         } catch (KafkaCodecException e) {
             LOG.log(Level.WARNING, "closed the connection from " + address + ": " + e.getMessage());
         } catch (IOException e) {
-            if (ForeignProtocol.isReason(e)) {
+            if (ProtocolDetector.isReason(e)) {
                 LOG.log(Level.WARNING, "closed the connection from " + address + ": " + e.getMessage());
             } else {
                 LOG.log(Level.DEBUG, "the connection from " + address + " ended", e);
@@ -168,12 +168,12 @@ final class Acceptor {
         } catch (IOException e) {
             LOG.log(Level.TRACE, "the client was gone first", e);
         }
-        Wire.close(client);
+        Transport.close(client);
     }
 
     /** Breaks all connections. When this returns, new ones are refused. */
-    void close() {
-        Wire.close(server);
+    public void close() {
+        Transport.close(server);
         try {
             // The system keeps the port open for as long as a thread waits there.
             if (!end.await(PARTING_MS, TimeUnit.MILLISECONDS)) {
@@ -182,6 +182,6 @@ final class Acceptor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        clients.forEach(Wire::close);
+        clients.forEach(Transport::close);
     }
 }

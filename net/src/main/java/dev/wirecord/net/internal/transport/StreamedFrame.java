@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.error.MalformedMessageException;
 import java.io.BufferedOutputStream;
@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A frame on its way from one socket to another, which need not be there as a whole. */
-final class PassingFrame {
+public final class StreamedFrame {
 
     private static final int SLICE = 1 << 16;
 
@@ -28,7 +28,7 @@ final class PassingFrame {
      * @param size how much that is
      * @param copy takes the whole frame, too, or null
      */
-    PassingFrame(InputStream in, int size, OutputStream out, @Nullable ByteBuffer copy) throws IOException {
+    StreamedFrame(InputStream in, int size, OutputStream out, @Nullable ByteBuffer copy) throws IOException {
         this.in = in;
         this.size = size;
         this.left = size;
@@ -38,7 +38,7 @@ final class PassingFrame {
     }
 
     /** Reads a byte, which is for the caller to write. */
-    int read() throws IOException {
+    public int read() throws IOException {
         requireLeft(1);
         int value = in.read();
         if (value < 0) {
@@ -48,7 +48,7 @@ final class PassingFrame {
         return value;
     }
 
-    void write(int value) throws IOException {
+    public void write(int value) throws IOException {
         out.write(value);
         if (copy != null) {
             copy.put((byte) value);
@@ -63,7 +63,7 @@ final class PassingFrame {
     }
 
     /** Passes bytes on. */
-    void pass(int count) throws IOException {
+    public void pass(int count) throws IOException {
         requireLeft(count);
         for (int rest = count; rest > 0; ) {
             int length = in.read(slice, 0, Math.min(rest, slice.length));
@@ -77,7 +77,7 @@ final class PassingFrame {
     }
 
     /** Passes on all that is left. */
-    void end() throws IOException {
+    public void end() throws IOException {
         pass(left);
         out.flush();
     }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param wantsCertificates whether clients need a certificate, too
  * @param idleTimeout how long a client may say nothing; zero for ever
  */
-record Listener(
+public record ListenerConfig(
         InetSocketAddress address,
         @Nullable String advertisedHost,
         int advertisedPort,
@@ -28,7 +28,7 @@ record Listener(
         Duration idleTimeout) {
 
     /** A free port of the loopback interface, without TLS or a limit. */
-    static final Listener LOCAL = new Listener(
+    public static final ListenerConfig LOCAL = new ListenerConfig(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, 0, null, false, Duration.ZERO);
 
     /**
@@ -36,15 +36,15 @@ record Listener(
      *
      * @throws IllegalStateException when clients need certificates, and the port does not speak TLS
      */
-    Listener {
+    public ListenerConfig {
         if (wantsCertificates && tls == null) {
             throw new IllegalStateException("Clients show certificates only with TLS: set tls(context), too.");
         }
     }
 
     /** The same at another port. */
-    Listener at(int port) {
-        return new Listener(
+    public ListenerConfig at(int port) {
+        return new ListenerConfig(
                 new InetSocketAddress(address.getAddress(), port),
                 advertisedHost,
                 advertisedPort,
@@ -62,15 +62,15 @@ record Listener(
     }
 
     /** Takes a connection that was accepted. The handshake of TLS begins with the first read. */
-    Wire take(Socket client) throws IOException {
+    Transport take(Socket client) throws IOException {
         client.setTcpNoDelay(true);
         client.setSoTimeout((int) Math.min(idleTimeout.toMillis(), Integer.MAX_VALUE));
         if (tls == null) {
-            return new Wire(client, client);
+            return new Transport(client, client);
         }
         // The socket stays open when TLS fails, so that the client can read why.
         SSLSocket secured = (SSLSocket) tls.getSocketFactory().createSocket(client, null, false);
         secured.setNeedClientAuth(wantsCertificates);
-        return new Wire(client, secured);
+        return new Transport(client, secured);
     }
 }

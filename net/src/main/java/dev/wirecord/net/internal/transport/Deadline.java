@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.math.BigDecimal;
 import java.net.SocketTimeoutException;
@@ -10,9 +10,9 @@ import java.time.Duration;
  * @param limit how long it may take
  * @param end the moment, as {@link System#nanoTime} tells it
  */
-record Deadline(Duration limit, long end) {
+public record Deadline(Duration limit, long end) {
 
-    static Deadline in(Duration limit) {
+    public static Deadline in(Duration limit) {
         return new Deadline(limit, System.nanoTime() + limit.toNanos());
     }
 
@@ -21,7 +21,7 @@ record Deadline(Duration limit, long end) {
      *
      * @throws SocketTimeoutException when there is none
      */
-    int millisLeft(Endpoint broker) throws SocketTimeoutException {
+    public int millisLeft(Endpoint broker) throws SocketTimeoutException {
         long left = (end - System.nanoTime()) / 1_000_000;
         if (left <= 0) {
             throw isOver(broker);
@@ -29,11 +29,11 @@ record Deadline(Duration limit, long end) {
         return (int) Math.min(left, Integer.MAX_VALUE);
     }
 
-    SocketTimeoutException isOver(Endpoint broker) {
+    public SocketTimeoutException isOver(Endpoint broker) {
         return new SocketTimeoutException("There is no connection to " + broker + " after " + seconds(limit) + ".");
     }
 
-    static String seconds(Duration time) {
+    public static String seconds(Duration time) {
         return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
     }
 }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -7,7 +7,7 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Recognizes who does not speak Kafka's protocol, or speaks TLS where nobody expects it, by the first bytes that it says. */
-final class ForeignProtocol {
+public final class ProtocolDetector {
 
     /** {@code HTTP}, which is 1,213,486,160 as the size of a frame. */
     private static final int HTTP = 0x48545450;
@@ -21,7 +21,7 @@ final class ForeignProtocol {
     /** {@code GET}, {@code HEAD}, {@code POST} and what HTTP/2 begins with, as browsers and health checks say. */
     private static final Set<Integer> HTTP_REQUESTS = Set.of(0x47455420, 0x48454144, 0x504f5354, 0x50524920);
 
-    private ForeignProtocol() {}
+    private ProtocolDetector() {}
 
     /**
      * Refuses what cannot be the size of a first answer.
@@ -29,7 +29,7 @@ final class ForeignProtocol {
      * @param bytes the first bytes of the connection
      * @param length how many there are
      */
-    static void refuse(byte[] bytes, int length) throws IOException {
+    public static void refuse(byte[] bytes, int length) throws IOException {
         if (length < Integer.BYTES) {
             throw new SSLException("it was closed before the first answer (does the port want TLS?)");
         }
@@ -37,7 +37,7 @@ final class ForeignProtocol {
     }
 
     /** Refuses what cannot be the size of a first answer. */
-    static void refuse(int size) throws IOException {
+    public static void refuse(int size) throws IOException {
         if (size == HTTP) {
             throw new ProtocolException("the port speaks HTTP, not Kafka's protocol");
         }
@@ -66,7 +66,7 @@ final class ForeignProtocol {
     }
 
     /** Whether a connection ended because its sides do not understand each other, and not because one of them was gone. */
-    static boolean isReason(Exception e) {
+    public static boolean isReason(Exception e) {
         return e instanceof ProtocolException || (e instanceof SSLException && !(e.getCause() instanceof IOException));
     }
 }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,14 +9,14 @@ import java.util.stream.Stream;
  * @param host a name or an address, IPv6 without brackets
  * @param port its port
  */
-record Endpoint(String host, int port) {
+public record Endpoint(String host, int port) {
 
     /**
      * Reads {@code host:port}.
      *
      * @throws IllegalArgumentException when it is none
      */
-    static Endpoint parse(String text) {
+    public static Endpoint parse(String text) {
         int colon = text.lastIndexOf(':');
         String host = colon < 0 ? "" : text.substring(0, colon);
         boolean isBracketed = host.startsWith("[") && host.endsWith("]");
@@ -39,7 +39,7 @@ record Endpoint(String host, int port) {
      *
      * @throws IllegalArgumentException when one is none
      */
-    static List<Endpoint> parseAll(String text) {
+    public static List<Endpoint> parseAll(String text) {
         return Stream.of(text.split(",", -1))
                 .map(String::strip)
                 .map(Endpoint::parse)

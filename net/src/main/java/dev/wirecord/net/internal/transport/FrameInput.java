@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.FrameDecoder;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The frames that a broker sends. Each is read whole, or passed on while it arrives. */
-final class FrameInput {
+public final class FrameInput {
 
     private static final int SLICE = 1 << 16;
 
@@ -23,7 +23,7 @@ final class FrameInput {
     private int size;
     private boolean hasBegun;
 
-    FrameInput(InputStream in, ReadLimits limits) {
+    public FrameInput(InputStream in, ReadLimits limits) {
         this.in = new BufferedInputStream(in, SLICE);
         this.limits = limits;
     }
@@ -34,14 +34,14 @@ final class FrameInput {
      * @return whether there is one
      * @throws dev.wirecord.error.MalformedMessageException when what arrives is no frame
      */
-    boolean next() throws IOException {
+    public boolean next() throws IOException {
         byte[] prefix = in.readNBytes(Integer.BYTES);
         if (prefix.length < Integer.BYTES) {
             return false;
         }
         size = ByteBuffer.wrap(prefix).getInt();
         if (!hasBegun) {
-            ForeignProtocol.refuse(size);
+            ProtocolDetector.refuse(size);
             hasBegun = true;
         }
         FrameBytes.requireSize(size, limits, Integer.BYTES, 0);
@@ -49,12 +49,12 @@ final class FrameInput {
     }
 
     /** The bytes of the frame after its size prefix. */
-    int size() {
+    public int size() {
         return size;
     }
 
     /** The size prefix and the correlation id of a response, which stay there to be read. */
-    ByteBuffer head() throws IOException {
+    public ByteBuffer head() throws IOException {
         in.mark(Integer.BYTES);
         byte[] correlationId = in.readNBytes(Integer.BYTES);
         in.reset();
@@ -65,7 +65,7 @@ final class FrameInput {
     }
 
     /** The whole frame with its size prefix. */
-    ByteBuffer whole() throws IOException {
+    public ByteBuffer whole() throws IOException {
         // Takes memory for what has arrived, not for what the prefix claims.
         FrameDecoder decoder = new FrameDecoder(limits);
         List<ByteBuffer> frame =
@@ -86,7 +86,7 @@ final class FrameInput {
      *
      * @param copy takes the whole frame, too, or null
      */
-    PassingFrame passTo(OutputStream out, @Nullable ByteBuffer copy) throws IOException {
-        return new PassingFrame(in, size, out, copy);
+    public StreamedFrame passTo(OutputStream out, @Nullable ByteBuffer copy) throws IOException {
+        return new StreamedFrame(in, size, out, copy);
     }
 }

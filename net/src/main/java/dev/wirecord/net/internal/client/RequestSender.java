@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -12,10 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes frames of requests, and responses of the frames that answer them. */
-final class Caller {
+public final class RequestSender {
 
     /** A way for requests to the broker. */
-    interface Sender {
+    public interface Sender {
         <R> CompletableFuture<R> send(Call<R> call, ByteBuffer frame);
     }
 
@@ -23,22 +23,22 @@ final class Caller {
     private static final int RESPONSE_CORRELATION_AT = SIZE_AT + Integer.BYTES;
     private static final int REQUEST_CORRELATION_AT = RESPONSE_CORRELATION_AT + 2 * Short.BYTES;
 
-    private final Pipeline pipeline;
+    private final InFlightRequests pipeline;
     private final Sender sender;
     private final CodecRegistry registry;
     private final Frames frames;
     private final String clientId;
-    private final Pace pace = new Pace();
+    private final SpinWait pace = new SpinWait();
 
-    Caller(Pipeline pipeline, CodecRegistry registry, String clientId) {
+    public RequestSender(InFlightRequests pipeline, CodecRegistry registry, String clientId) {
         this(pipeline, pipeline::send, registry, clientId);
     }
 
-    Caller(Pipeline pipeline, Sender sender, CodecRegistry registry, String clientId) {
+    public RequestSender(InFlightRequests pipeline, Sender sender, CodecRegistry registry, String clientId) {
         this.pipeline = pipeline;
         this.sender = sender;
         this.registry = registry;
-        this.frames = new Frames(registry, ReadProfile.KAFKA, Pipeline.LIMITS);
+        this.frames = new Frames(registry, ReadProfile.KAFKA, InFlightRequests.LIMITS);
         this.clientId = clientId;
     }
 
@@ -48,7 +48,7 @@ final class Caller {
      * @param responseType the record that the registry has for the response
      * @throws dev.wirecord.error.KafkaCodecException when the request cannot be written
      */
-    <R> CompletableFuture<R> call(Object request, Class<R> responseType, int version) {
+    public <R> CompletableFuture<R> call(Object request, Class<R> responseType, int version) {
         MessageCodec<?> codec = registry.codec(request.getClass());
         int apiKey = codec.apiKey();
         RequestHeader header = new RequestHeader(apiKey, version, pipeline.nextCorrelationId(), clientId);
@@ -66,7 +66,7 @@ final class Caller {
      *
      * @throws MalformedMessageException when it is none, which would end the connection for all others
      */
-    CompletableFuture<ByteBuffer> call(ByteBuffer request) {
+    public CompletableFuture<ByteBuffer> call(ByteBuffer request) {
         RequestId id = RequestId.peek(request);
         ByteBuffer frame = ByteBuffer.allocate(request.remaining())
                 .put(request.duplicate())

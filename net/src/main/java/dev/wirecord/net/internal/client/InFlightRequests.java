@@ -1,9 +1,13 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.frame.FrameDecoder;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ProtocolDetector;
+import dev.wirecord.net.internal.transport.Transport;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * writes a small request itself when the broker has answered all others: the system takes it at once, and a change of threads
  * would cost as much time as the broker.
  */
-final class Pipeline {
+public final class InFlightRequests {
 
     private static final int SLICE = 1 << 16;
     private static final long THREAD_END_MS = 1000;
@@ -38,14 +42,14 @@ final class Pipeline {
     private static final int SMALL = 4096;
 
     /** How large an answer may be is for the request to say. */
-    static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
+    public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
     private interface Work {
         void run() throws IOException, InterruptedException;
     }
 
     /** What has to be said from time to time before anything else. */
-    interface Renewal {
+    public interface Renewal {
         boolean isDue();
 
         /** Runs on the thread that writes, which may {@linkplain #sendFirst send} something and wait for the answer. */
@@ -53,7 +57,7 @@ final class Pipeline {
     }
 
     private final Endpoint broker;
-    private final Wire wire;
+    private final Transport wire;
     private final OutputStream out;
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final Conversation conversation = new Conversation();
@@ -71,22 +75,22 @@ final class Pipeline {
     private @Nullable IOException failure;
     private @Nullable Renewal renewal;
 
-    private Pipeline(Endpoint broker, Wire wire) throws IOException {
+    private InFlightRequests(Endpoint broker, Transport wire) throws IOException {
         this.broker = broker;
         this.wire = wire;
         this.out = new BufferedOutputStream(wire.out(), SLICE);
     }
 
     /** Starts to write and to read. */
-    static Pipeline start(Endpoint broker, Wire wire) throws IOException {
-        Pipeline pipeline = new Pipeline(broker, wire);
+    public static InFlightRequests start(Endpoint broker, Transport wire) throws IOException {
+        InFlightRequests pipeline = new InFlightRequests(broker, wire);
         pipeline.startThread("writer", pipeline::writeRequests);
         pipeline.startThread("reader", pipeline::readResponses);
         return pipeline;
     }
 
     /** Gives requests a time limit, from the call to the answer. Until then whoever sends them watches the time. */
-    void limit(Duration limit) {
+    public void limit(Duration limit) {
         startThread("timer", () -> watchTime(limit));
     }
 
@@ -109,7 +113,7 @@ final class Pipeline {
         }
     }
 
-    Endpoint broker() {
+    public Endpoint broker() {
         return broker;
     }
 
@@ -118,7 +122,7 @@ final class Pipeline {
     }
 
     /** Sends a request, now or in its turn. Its future fails at once when the connection has ended. */
-    <R> CompletableFuture<R> send(Call<R> call, ByteBuffer frame) {
+    public <R> CompletableFuture<R> send(Call<R> call, ByteBuffer frame) {
         try {
             enqueue(call, frame).ifPresent(alone -> run(() -> write(List.of(alone))));
         } catch (IOException e) {
@@ -204,7 +208,7 @@ final class Pipeline {
         byte[] slice = new byte[SLICE];
         FrameDecoder decoder = new FrameDecoder(LIMITS);
         int length = in.readNBytes(slice, 0, Integer.BYTES);
-        ForeignProtocol.refuse(slice, length);
+        ProtocolDetector.refuse(slice, length);
         while (length > 0) {
             for (ByteBuffer frame : decoder.feed(ByteBuffer.wrap(slice, 0, length))) {
                 Exchange exchange = conversation.response(frame);
@@ -247,7 +251,7 @@ final class Pipeline {
     }
 
     /** Ends the connection and everything that is open; only the first cause counts. */
-    void end(IOException cause) {
+    public void end(IOException cause) {
         List<Call<?>> left;
         synchronized (this) {
             if (failure != null) {
@@ -265,7 +269,7 @@ final class Pipeline {
     }
 
     /** Ends the connection and waits for its threads, but not for what callers do on them. */
-    void close() {
+    public void close() {
         end(new IOException("The connection to " + broker + " was closed by this side."));
         try {
             for (Thread thread : threads) {

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.client;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ final class Call<R> {
 
     private final String request;
     private final Function<ByteBuffer, R> decoder;
-    private final Pace pace;
+    private final SpinWait pace;
     private final CompletableFuture<R> response = new Response();
     private long sentAt;
 
@@ -40,7 +40,7 @@ final class Call<R> {
      * @param pace the broker's
      * @param decoder makes the response of its frame
      */
-    Call(String request, Pace pace, Function<ByteBuffer, R> decoder) {
+    Call(String request, SpinWait pace, Function<ByteBuffer, R> decoder) {
         this.request = request;
         this.pace = pace;
         this.decoder = decoder;

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameDecoder;
@@ -13,13 +13,13 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 
 /** The bytes of one connection, with TLS around them or without. One thread reads, and one at a time writes. */
-final class Wire {
+public final class Transport {
 
-    private static final Logger LOG = System.getLogger(Wire.class.getName());
+    private static final Logger LOG = System.getLogger(Transport.class.getName());
     private static final int SLICE = 1 << 16;
 
     /** What is done with each frame that arrives. */
-    interface FrameHandler {
+    public interface FrameHandler {
         void handle(ByteBuffer frame) throws IOException;
     }
 
@@ -28,16 +28,16 @@ final class Wire {
     /** The socket itself, or TLS around it. */
     private final Socket inner;
 
-    Wire(Socket socket, Socket inner) {
+    Transport(Socket socket, Socket inner) {
         this.socket = socket;
         this.inner = inner;
     }
 
-    InputStream in() throws IOException {
+    public InputStream in() throws IOException {
         return inner.getInputStream();
     }
 
-    OutputStream out() throws IOException {
+    public OutputStream out() throws IOException {
         return inner.getOutputStream();
     }
 
@@ -46,12 +46,12 @@ final class Wire {
      *
      * @throws MalformedMessageException when what arrives is not Kafka's protocol
      */
-    void read(ReadLimits limits, FrameHandler handler) throws IOException {
+    public void read(ReadLimits limits, FrameHandler handler) throws IOException {
         FrameDecoder decoder = new FrameDecoder(limits);
         InputStream in = in();
         byte[] slice = new byte[SLICE];
         int length = in.read(slice);
-        ForeignProtocol.refuseClient(slice, length);
+        ProtocolDetector.refuseClient(slice, length);
         for (; length >= 0; length = in.read(slice)) {
             for (ByteBuffer frame : decoder.feed(ByteBuffer.wrap(slice, 0, length))) {
                 handler.handle(frame);
@@ -59,21 +59,21 @@ final class Wire {
         }
     }
 
-    void write(ByteBuffer frame) throws IOException {
+    public void write(ByteBuffer frame) throws IOException {
         out().write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
     }
 
     /** Says that nothing more will be written. The other side may still answer. */
-    void endOutput() throws IOException {
+    public void endOutput() throws IOException {
         inner.shutdownOutput();
     }
 
     /** Ends reading and writing at once. TLS says no goodbye, as it would wait for a thread that is stuck in a write. */
-    void close() {
+    public void close() {
         close(socket);
     }
 
-    static void close(Closeable socket) {
+    public static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

@@ -1,14 +1,14 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.transport;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Threads that wait for sockets, and keep no program from ending. */
-final class Threads {
+public final class Threads {
 
     private Threads() {}
 
-    static ExecutorService named(String name) {
+    public static ExecutorService named(String name) {
         return Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
