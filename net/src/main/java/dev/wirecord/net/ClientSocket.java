@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +17,10 @@ final class ClientSocket {
     /** Many more than any client sends ahead. A client that never reads its answers is not read either. */
     private static final int MOST_OPEN = 1000;
 
+    interface FrameHandler {
+        void handle(ByteBuffer frame) throws IOException;
+    }
+
     private final Transport wire;
     private final Conversation conversation;
     private final Exchanges exchanges;
@@ -28,15 +33,17 @@ final class ClientSocket {
     }
 
     /** Reads requests until the client has no more to say, or the connection is closed. */
-    void read(ReadLimits limits, Transport.FrameHandler handler) throws IOException {
-        wire.read(limits, frame -> {
+    void read(ReadLimits limits, FrameHandler handler) throws IOException {
+        FrameInput frames = FrameInput.requests(wire.in());
+        while (frames.next(limits)) {
+            ByteBuffer frame = frames.whole();
             awaitRoom();
             handler.handle(frame);
-        });
+        }
     }
 
     /** Reads requests as {@link #read} does, where nobody else speaks with the client. */
-    void serve(ReadLimits limits, Transport.FrameHandler handler) throws IOException {
+    void serve(ReadLimits limits, FrameHandler handler) throws IOException {
         try {
             read(limits, handler);
         } finally {

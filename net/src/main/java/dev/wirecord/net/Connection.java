@@ -110,8 +110,8 @@ final class Connection {
     /** Relays until the broker closes the connection, which closes both. */
     void relayResponses() {
         try {
-            FrameInput frames = new FrameInput(upstream.in(), Answers.LIMITS);
-            while (frames.next()) {
+            FrameInput frames = FrameInput.responses(upstream.in());
+            while (frames.next(Answers.LIMITS)) {
                 broker.awaitVoice();
                 if (frames.size() <= LARGE || !pass(frames)) {
                     response(frames.whole());

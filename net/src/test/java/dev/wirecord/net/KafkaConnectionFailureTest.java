@@ -75,7 +75,7 @@ class KafkaConnectionFailureTest {
                 });
                 KafkaConnection broker = KafkaConnection.open(stub.address())) {
             assertEquals(
-                    lost(stub, "an answer broke off, as when the broker fails"),
+                    lost(stub, "it was closed in the middle of a response"),
                     failure(broker.send(REQUEST)).getMessage());
         }
     }

@@ -137,8 +137,8 @@ class PassingFetchTest {
     private static byte[] pass(byte[] frame, int version, boolean isDamaged) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteBuffer copy = ByteBuffer.allocate(frame.length);
-        FrameInput in = new FrameInput(new ByteArrayInputStream(frame), Answers.LIMITS);
-        in.next();
+        FrameInput in = FrameInput.responses(new ByteArrayInputStream(frame));
+        in.next(Answers.LIMITS);
         StreamedFrame passing = in.passTo(out, copy);
         if (isDamaged) {
             assertThrows(MalformedMessageException.class, () -> PassingFetch.pass(RESPONSE, version, passing));

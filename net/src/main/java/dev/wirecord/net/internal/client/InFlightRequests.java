@@ -2,16 +2,14 @@ package dev.wirecord.net.internal.client;
 
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.frame.FrameDecoder;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
-import dev.wirecord.net.internal.transport.ProtocolDetector;
+import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -25,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,24 +203,19 @@ public final class InFlightRequests {
     }
 
     private void readResponses() throws IOException {
-        InputStream in = wire.in();
-        byte[] slice = new byte[SLICE];
-        FrameDecoder decoder = new FrameDecoder(LIMITS);
-        int length = in.readNBytes(slice, 0, Integer.BYTES);
-        ProtocolDetector.refuse(slice, length);
-        while (length > 0) {
-            for (ByteBuffer frame : decoder.feed(ByteBuffer.wrap(slice, 0, length))) {
-                Exchange exchange = conversation.response(frame);
-                conversation.answer(exchange, frame);
-                close(exchange).ifPresent(call -> call.answer(frame));
-            }
-            length = in.read(slice);
+        FrameInput frames = FrameInput.responses(wire.in());
+        if (!frames.next(LIMITS)) {
+            throw new SSLException("it was closed before the first answer (does the port want TLS?)");
         }
+        do {
+            ByteBuffer frame = frames.whole();
+            Exchange exchange = conversation.response(frame);
+            conversation.answer(exchange, frame);
+            close(exchange).ifPresent(call -> call.answer(frame));
+        } while (frames.next(LIMITS));
         throw new EOFException(
-                decoder.pending() > 0
-                        ? "an answer broke off, as when the broker fails"
-                        : "the broker closed it, as it does when a login is missing, a request cannot be read, or nothing"
-                                + " was said for long");
+                "the broker closed it, as it does when a login is missing, a request cannot be read, or nothing"
+                        + " was said for long");
     }
 
     /** Takes an exchange off the open ones; it is none when the connection has ended meanwhile. */

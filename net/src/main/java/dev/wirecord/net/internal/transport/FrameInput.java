@@ -1,92 +1,152 @@
 package dev.wirecord.net.internal.transport;
 
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameBytes;
-import dev.wirecord.frame.FrameDecoder;
 import dev.wirecord.io.ReadLimits;
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The frames that a broker sends. Each is read whole, or passed on while it arrives. */
+/**
+ * Reads size-prefixed frames from a stream, one at a time, so that a bad frame does not affect those before it. Not thread-safe.
+ */
 public final class FrameInput {
+    /** Small, because every idle connection holds one. Larger reads bypass it. */
+    private static final int BUFFER_BYTES = 4096;
 
-    private static final int SLICE = 1 << 16;
+    private static final int FIRST_ALLOCATION = 1 << 15;
+    private static final int GROWTH_FACTOR = 4;
 
     private final InputStream in;
-    private final ReadLimits limits;
-    private final byte[] slice = new byte[SLICE];
+    private final boolean readsRequests;
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
     private int size;
-    private boolean hasBegun;
+    private boolean isFirst = true;
 
-    public FrameInput(InputStream in, ReadLimits limits) {
-        this.in = new BufferedInputStream(in, SLICE);
-        this.limits = limits;
+    private FrameInput(InputStream in, boolean readsRequests) {
+        this.in = in;
+        this.readsRequests = readsRequests;
+    }
+
+    /** Creates a reader for the frames that a client sends. */
+    public static FrameInput requests(InputStream in) {
+        return new FrameInput(in, true);
+    }
+
+    /** Creates a reader for the frames that a broker sends. */
+    public static FrameInput responses(InputStream in) {
+        return new FrameInput(in, false);
     }
 
     /**
-     * Waits for the next frame.
+     * Waits for the size prefix of the next frame. The previous frame must have been consumed.
      *
-     * @return whether there is one
-     * @throws dev.wirecord.error.MalformedMessageException when what arrives is no frame
+     * @return false if the stream ended between two frames
+     * @throws IOException also if the first bytes belong to another protocol
+     * @throws MalformedMessageException if the size is negative or above the limit
      */
-    public boolean next() throws IOException {
-        byte[] prefix = in.readNBytes(Integer.BYTES);
-        if (prefix.length < Integer.BYTES) {
+    public boolean next(ReadLimits limits) throws IOException {
+        if (!fill(Integer.BYTES)) {
+            if (buffer.hasRemaining()) {
+                throw truncated();
+            }
             return false;
         }
-        size = ByteBuffer.wrap(prefix).getInt();
-        if (!hasBegun) {
-            ProtocolDetector.refuse(size);
-            hasBegun = true;
+        size = buffer.getInt();
+        if (isFirst) {
+            isFirst = false;
+            if (readsRequests) {
+                ProtocolDetector.checkFirstRequest(size);
+            } else {
+                ProtocolDetector.checkFirstResponse(size);
+            }
         }
-        FrameBytes.requireSize(size, limits, Integer.BYTES, 0);
+        FrameBytes.requireSize(size, limits, Integer.BYTES, buffer.remaining());
         return true;
     }
 
-    /** The bytes of the frame after its size prefix. */
+    /** Returns the size of the current frame, without its prefix. */
     public int size() {
         return size;
     }
 
-    /** The size prefix and the correlation id of a response, which stay there to be read. */
+    /** Returns the size prefix and the correlation id of a response, without consuming them. */
     public ByteBuffer head() throws IOException {
-        in.mark(Integer.BYTES);
-        byte[] correlationId = in.readNBytes(Integer.BYTES);
-        in.reset();
-        return ByteBuffer.allocate(2 * Integer.BYTES)
+        int length = Math.min(size, Integer.BYTES);
+        if (!fill(length)) {
+            throw truncated();
+        }
+        return ByteBuffer.allocate(Integer.BYTES + length)
                 .putInt(size)
-                .put(correlationId)
+                .put(buffer.array(), buffer.position(), length)
                 .flip();
     }
 
-    /** The whole frame with its size prefix. */
+    /** Reads the current frame, with its size prefix. Memory grows with the bytes that arrive, not with the claimed size. */
     public ByteBuffer whole() throws IOException {
-        // Takes memory for what has arrived, not for what the prefix claims.
-        FrameDecoder decoder = new FrameDecoder(limits);
-        List<ByteBuffer> frame =
-                decoder.feed(ByteBuffer.allocate(Integer.BYTES).putInt(size).flip());
-        for (int left = size; frame.isEmpty(); ) {
-            int length = in.read(slice, 0, Math.min(left, slice.length));
-            if (length < 0) {
-                throw new EOFException("a broker's answer broke off");
+        int total = Math.addExact(Integer.BYTES, size);
+        byte[] frame = new byte[Math.min(total, FIRST_ALLOCATION)];
+        int filled = Integer.BYTES;
+        while (filled < total) {
+            if (filled == frame.length) {
+                frame = Arrays.copyOf(frame, (int) Math.min(total, (long) GROWTH_FACTOR * filled));
             }
-            left -= length;
-            frame = decoder.feed(ByteBuffer.wrap(slice, 0, length));
+            filled += read(frame, filled, frame.length - filled);
         }
-        return frame.get(0);
+        return ByteBuffer.wrap(frame).putInt(0, size);
     }
 
     /**
-     * The frame on its way to somebody else, while it arrives.
+     * Starts to forward the current frame while it arrives.
      *
-     * @param copy takes the whole frame, too, or null
+     * @param copy also receives the frame, unless it is null
      */
     public StreamedFrame passTo(OutputStream out, @Nullable ByteBuffer copy) throws IOException {
-        return new StreamedFrame(in, size, out, copy);
+        return new StreamedFrame(this, size, out, copy);
+    }
+
+    int read() throws IOException {
+        if (!fill(1)) {
+            throw truncated();
+        }
+        return Byte.toUnsignedInt(buffer.get());
+    }
+
+    /** Reads at least one byte of the current frame, and returns the number of bytes read. */
+    int read(byte[] target, int offset, int length) throws IOException {
+        if (!buffer.hasRemaining() && length >= BUFFER_BYTES) {
+            int count = in.read(target, offset, length);
+            if (count < 0) {
+                throw truncated();
+            }
+            return count;
+        }
+        if (!fill(1)) {
+            throw truncated();
+        }
+        int count = Math.min(length, buffer.remaining());
+        buffer.get(target, offset, count);
+        return count;
+    }
+
+    /** Buffers at least the given number of bytes, or returns false at the end of the stream. */
+    private boolean fill(int wanted) throws IOException {
+        while (buffer.remaining() < wanted) {
+            buffer.compact().flip();
+            int count = in.read(buffer.array(), buffer.limit(), BUFFER_BYTES - buffer.limit());
+            if (count < 0) {
+                return false;
+            }
+            buffer.limit(buffer.limit() + count);
+        }
+        return true;
+    }
+
+    private EOFException truncated() {
+        return new EOFException("it was closed in the middle of a " + (readsRequests ? "request" : "response"));
     }
 }

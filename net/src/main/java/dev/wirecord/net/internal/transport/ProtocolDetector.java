@@ -2,7 +2,6 @@ package dev.wirecord.net.internal.transport;
 
 import java.io.IOException;
 import java.net.ProtocolException;
-import java.nio.ByteBuffer;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
@@ -23,21 +22,8 @@ public final class ProtocolDetector {
 
     private ProtocolDetector() {}
 
-    /**
-     * Refuses what cannot be the size of a first answer.
-     *
-     * @param bytes the first bytes of the connection
-     * @param length how many there are
-     */
-    public static void refuse(byte[] bytes, int length) throws IOException {
-        if (length < Integer.BYTES) {
-            throw new SSLException("it was closed before the first answer (does the port want TLS?)");
-        }
-        refuse(ByteBuffer.wrap(bytes).getInt());
-    }
-
-    /** Refuses what cannot be the size of a first answer. */
-    public static void refuse(int size) throws IOException {
+    /** Rejects the size prefix of a first response if it is the start of HTTP or TLS. */
+    static void checkFirstResponse(int size) throws IOException {
         if (size == HTTP) {
             throw new ProtocolException("the port speaks HTTP, not Kafka's protocol");
         }
@@ -46,17 +32,8 @@ public final class ProtocolDetector {
         }
     }
 
-    /**
-     * Refuses what cannot be the size of a client's first request.
-     *
-     * @param bytes the first bytes of the connection
-     * @param length how many there are
-     */
-    static void refuseClient(byte[] bytes, int length) throws IOException {
-        if (length < Integer.BYTES) {
-            return;
-        }
-        int size = ByteBuffer.wrap(bytes).getInt();
+    /** Rejects the size prefix of a first request if it is the start of HTTP or TLS. */
+    static void checkFirstRequest(int size) throws IOException {
         if (HTTP_REQUESTS.contains(size)) {
             throw new ProtocolException("it speaks HTTP, not Kafka's protocol");
         }

@@ -2,9 +2,7 @@ package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.error.MalformedMessageException;
 import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +12,7 @@ public final class StreamedFrame {
 
     private static final int SLICE = 1 << 16;
 
-    private final InputStream in;
+    private final FrameInput in;
     private final OutputStream out;
     private final @Nullable ByteBuffer copy;
     private final byte[] slice = new byte[SLICE];
@@ -28,7 +26,7 @@ public final class StreamedFrame {
      * @param size how much that is
      * @param copy takes the whole frame, too, or null
      */
-    StreamedFrame(InputStream in, int size, OutputStream out, @Nullable ByteBuffer copy) throws IOException {
+    StreamedFrame(FrameInput in, int size, OutputStream out, @Nullable ByteBuffer copy) throws IOException {
         this.in = in;
         this.size = size;
         this.left = size;
@@ -41,9 +39,7 @@ public final class StreamedFrame {
     public int read() throws IOException {
         requireLeft(1);
         int value = in.read();
-        if (value < 0) {
-            throw brokenOff();
-        }
+
         left--;
         return value;
     }
@@ -67,9 +63,7 @@ public final class StreamedFrame {
         requireLeft(count);
         for (int rest = count; rest > 0; ) {
             int length = in.read(slice, 0, Math.min(rest, slice.length));
-            if (length < 0) {
-                throw brokenOff();
-            }
+
             write(slice, length);
             rest -= length;
             left -= length;
@@ -87,9 +81,5 @@ public final class StreamedFrame {
         if (count < 0 || count > left) {
             throw new MalformedMessageException("a length of " + count, size - left, left);
         }
-    }
-
-    private static IOException brokenOff() {
-        return new EOFException("a broker's answer broke off");
     }
 }

@@ -1,8 +1,5 @@
 package dev.wirecord.net.internal.transport;
 
-import dev.wirecord.error.MalformedMessageException;
-import dev.wirecord.frame.FrameDecoder;
-import dev.wirecord.io.ReadLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,12 +13,6 @@ import java.nio.ByteBuffer;
 public final class Transport {
 
     private static final Logger LOG = System.getLogger(Transport.class.getName());
-    private static final int SLICE = 1 << 16;
-
-    /** What is done with each frame that arrives. */
-    public interface FrameHandler {
-        void handle(ByteBuffer frame) throws IOException;
-    }
 
     private final Socket socket;
 
@@ -39,24 +30,6 @@ public final class Transport {
 
     public OutputStream out() throws IOException {
         return inner.getOutputStream();
-    }
-
-    /**
-     * Reads a client's frames until it has no more to say.
-     *
-     * @throws MalformedMessageException when what arrives is not Kafka's protocol
-     */
-    public void read(ReadLimits limits, FrameHandler handler) throws IOException {
-        FrameDecoder decoder = new FrameDecoder(limits);
-        InputStream in = in();
-        byte[] slice = new byte[SLICE];
-        int length = in.read(slice);
-        ProtocolDetector.refuseClient(slice, length);
-        for (; length >= 0; length = in.read(slice)) {
-            for (ByteBuffer frame : decoder.feed(ByteBuffer.wrap(slice, 0, length))) {
-                handler.handle(frame);
-            }
-        }
     }
 
     public void write(ByteBuffer frame) throws IOException {
