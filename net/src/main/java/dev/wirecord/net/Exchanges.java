@@ -5,24 +5,17 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.transport.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -40,31 +33,15 @@ import java.util.stream.Collectors;
  */
 public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
-    private static final Logger LOG = System.getLogger(Exchanges.class.getName());
-
-    private static final int LAST_WORDS_SECONDS = 2;
-    private static final int MOST = 1000;
-    private static final long MOST_BYTES = 64 * 1024 * 1024;
     private static final long LONGEST_SLEEP = 50_000_000;
 
     private final CodecRegistry registry;
     private final Redactor redactor;
 
-    /** The exchanges that are kept, and how many bytes each has. */
-    private final Map<Exchange, Long> said = new LinkedHashMap<>();
+    private final ExchangeLog log;
 
-    /**
-     * All whose answers are due, and the connections that wait for them. Clients can have the same address on two connections, as
-     * long as these lead to different ports.
-     */
-    private final Map<Exchange, ClientSocket> open = new LinkedHashMap<>();
-
-    private final List<RecordingListener> recordings = new CopyOnWriteArrayList<>();
-    private final List<Consumer<Exchange>> listeners = new CopyOnWriteArrayList<>();
-    private long bytes;
-    private long changes;
-
-    Exchanges(CodecRegistry registry) {
+    Exchanges(CodecRegistry registry, ExchangeLog log) {
+        this.log = log;
         this.registry = registry;
         this.redactor = new Redactor(registry);
     }
@@ -77,7 +54,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
      *     which a {@link Redactor} takes out. What it throws is logged
      */
     public void listen(Consumer<Exchange> listener) {
-        listeners.add(listener);
+        log.listen(listener);
     }
 
     /**
@@ -98,111 +75,19 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
     private void record(Path file, Redactor leavesOut) {
         try {
-            RecordingListener recording = new RecordingListener(file, leavesOut);
-            recordings.add(recording);
-            listen(recording);
+            log.record(file, leavesOut);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /**
-     * Ends all recordings, when they have what clients said last.
-     *
-     * @param threads speak with clients, and have been told to end
-     */
-    void close(ExecutorService threads) {
-        try {
-            if (!recordings.isEmpty() && !threads.awaitTermination(LAST_WORDS_SECONDS, TimeUnit.SECONDS)) {
-                LOG.log(Level.DEBUG, "a recording ends before a client does");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        recordings.forEach(RecordingListener::close);
-    }
-
-    boolean hasListeners() {
-        return !listeners.isEmpty();
-    }
-
-    private void tell(Exchange exchange) {
-        for (Consumer<Exchange> listener : listeners) {
-            try {
-                listener.accept(exchange);
-            } catch (RuntimeException | Error e) { // the client is not to blame
-                LOG.log(Level.WARNING, "a listener failed at " + exchange, e);
-            }
-        }
-    }
-
-    void add(Exchange exchange, ClientSocket client) {
-        synchronized (this) {
-            if (exchange.expectsResponse()) {
-                open.put(exchange, client);
-            }
-            said.put(exchange, 0L);
-            grow(exchange, exchange.frame());
-            change();
-        }
-        if (!exchange.expectsResponse()) {
-            tell(exchange);
-        }
-    }
-
-    void answered(Exchange exchange) {
-        boolean isLate;
-        synchronized (this) {
-            isLate = open.remove(exchange) == null;
-            if (said.containsKey(exchange)) {
-                exchange.answer().ifPresent(frame -> grow(exchange, frame));
-            }
-            change();
-        }
-        if (!isLate) {
-            tell(exchange);
-        }
-    }
-
-    /** Counts the bytes of a frame, and forgets the oldest exchanges where there are too many. */
-    private void grow(Exchange exchange, ByteBuffer frame) {
-        said.merge(exchange, (long) frame.remaining(), Long::sum);
-        bytes += frame.remaining();
-        Iterator<Long> oldest = said.values().iterator();
-        while (said.size() > MOST || (bytes > MOST_BYTES && said.size() > 1)) {
-            bytes -= oldest.next();
-            oldest.remove();
-        }
-    }
-
-    private void change() {
-        changes++;
-        notifyAll();
-    }
-
-    /** Notes that a client is gone, and with it the answers that it did not get. */
-    void end(ClientSocket client) {
-        List<Exchange> unanswered = new ArrayList<>();
-        synchronized (this) {
-            open.forEach((exchange, waiting) -> {
-                if (waiting == client) {
-                    unanswered.add(exchange);
-                }
-            });
-            unanswered.forEach(open::remove);
-            change();
-        }
-        unanswered.forEach(this::tell);
-    }
-
-    synchronized void clear() {
-        said.clear();
-        bytes = 0;
+    void clear() {
+        log.clear();
     }
 
     /** All exchanges, unknown APIs and tokens of SASL included. */
     public List<RecordedExchange<?, ?>> all() {
-        return snapshot().stream()
+        return log.all().stream()
                 .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor))
                 .toList();
     }
@@ -212,18 +97,14 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         return all().iterator();
     }
 
-    private synchronized List<Exchange> snapshot() {
-        return List.copyOf(said.keySet());
-    }
-
     /** The exchanges that began with one type of request. */
     public <Q extends KafkaRequest<R>, R> List<RecordedExchange<Q, R>> of(Class<Q> request) {
-        return find(request, snapshot());
+        return find(request, log.all());
     }
 
     /** The exchanges that began with one type of request, whose record does not name its response. */
     public <Q, R> List<RecordedExchange<Q, R>> of(Class<Q> request, Class<R> response) {
-        return find(request, snapshot());
+        return find(request, log.all());
     }
 
     private <Q, R> List<RecordedExchange<Q, R>> find(Class<Q> request, List<Exchange> among) {
@@ -261,14 +142,15 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
             Class<Q> request, Predicate<? super RecordedExchange<Q, R>> condition, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
-            long seen = changes();
+            long seen = log.changes();
             // The condition is the caller's code and may take long, so nobody else waits for it.
-            Optional<RecordedExchange<Q, R>> found =
-                    this.<Q, R>find(request, over()).stream().filter(condition).findFirst();
+            Optional<RecordedExchange<Q, R>> found = this.<Q, R>find(request, log.finished()).stream()
+                    .filter(condition)
+                    .findFirst();
             if (found.isPresent()) {
                 return found.get();
             }
-            if (!awaitChange(seen, end)) {
+            if (!log.awaitChange(seen, end)) {
                 throw new AssertionError("No such " + request.getSimpleName() + " within " + Deadline.seconds(limit)
                         + ". These APIs were called: " + callsByApi());
             }
@@ -279,7 +161,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     boolean await(BooleanSupplier condition, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
-            long seen = changes();
+            long seen = log.changes();
             if (condition.getAsBoolean()) {
                 return true;
             }
@@ -287,33 +169,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
                 return false;
             }
             // A request that wants no answer is no news when it has been handled, so nobody waits long for news.
-            awaitChange(seen, Math.min(end, System.nanoTime() + LONGEST_SLEEP));
-        }
-    }
-
-    private synchronized long changes() {
-        return changes;
-    }
-
-    private synchronized List<Exchange> over() {
-        return said.keySet().stream()
-                .filter(exchange -> !open.containsKey(exchange))
-                .toList();
-    }
-
-    /** Waits for news until a moment, as {@link System#nanoTime} tells it, and says whether there are any. */
-    private synchronized boolean awaitChange(long seen, long end) {
-        try {
-            for (long left = end - System.nanoTime(); changes == seen; left = end - System.nanoTime()) {
-                if (left <= 0) {
-                    return false;
-                }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
-            }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for clients.", e);
+            log.awaitChange(seen, Math.min(end, System.nanoTime() + LONGEST_SLEEP));
         }
     }
 

@@ -2,6 +2,14 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
+import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.proxy.ProxiedCluster;
+import dev.wirecord.net.internal.proxy.ProxyConnection;
+import dev.wirecord.net.internal.proxy.ProxyPort;
+import dev.wirecord.net.internal.proxy.ResponseRewriter;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -15,6 +23,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -54,19 +64,21 @@ public final class KafkaProxy implements ScriptedBroker {
     private final Rules rules = new Rules();
     private final ExecutorService threads = Threads.named("kafka-proxy");
     private final @Nullable SSLContext clusterTls;
+    private final ExchangeLog log = new ExchangeLog();
     private final Exchanges exchanges;
-    private final Answers answers;
-    private final Relay relay;
+    private final ResponseFactory answers;
+    private final ResponseRewriter relay;
     private final ProxiedCluster cluster;
-    private final ProxiedBroker start;
+    private final ProxyPort start;
+    private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
     KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
         CodecRegistry registry = CodecRegistry.load();
         this.clusterTls = clusterTls;
-        exchanges = new Exchanges(registry);
-        answers = new Answers(registry, rules);
+        exchanges = new Exchanges(registry, log);
+        answers = new ResponseFactory(registry, rules);
         cluster = new ProxiedCluster(listener, this::relay, threads);
-        relay = new Relay(registry, answers, new BrokerAddresses(registry, cluster::replace));
+        relay = new ResponseRewriter(registry, answers, new BrokerAddresses(registry, cluster::replace));
         start = cluster.start(brokers);
     }
 
@@ -95,7 +107,7 @@ public final class KafkaProxy implements ScriptedBroker {
     /** Where clients start. It leads to any broker that was named and answers, even when others are made to fail. */
     @Override
     public String address() {
-        return start.address();
+        return start.endpoint().toString();
     }
 
     /**
@@ -104,7 +116,7 @@ public final class KafkaProxy implements ScriptedBroker {
      * @param id its node id. The proxy need not have heard of it yet
      */
     public ProxiedBroker broker(int id) {
-        return cluster.broker(id);
+        return proxiedBrokers.computeIfAbsent(id, any -> new ProxiedBroker(cluster.broker(id)));
     }
 
     /**
@@ -131,17 +143,17 @@ public final class KafkaProxy implements ScriptedBroker {
         threads.shutdown();
         cluster.close();
         threads.shutdownNow();
-        exchanges.close(threads);
+        log.close(threads);
     }
 
-    private void relay(Transport wire, String address, ProxiedBroker broker) throws IOException {
-        ClientSocket client = new ClientSocket(wire, address, exchanges);
+    private void relay(Transport wire, String address, ProxyPort broker) throws IOException {
+        ClientSocket client = new ClientSocket(wire, address, log);
         Transport upstream = dial(broker);
         try {
             Responder responder = new Responder(client, answers, threads);
-            Connection connection = new Connection(client, upstream, broker, responder, relay);
+            ProxyConnection connection = new ProxyConnection(client, upstream, broker, responder, relay);
             Future<?> responses = threads.submit(connection::relayResponses);
-            client.read(Answers.LIMITS, connection::request);
+            client.read(ResponseFactory.LIMITS, connection::request);
             // The broker still has to read what came last, such as a Produce request without acks.
             upstream.endOutput();
             responses.get(PARTING_SECONDS, TimeUnit.SECONDS);
@@ -156,9 +168,9 @@ public final class KafkaProxy implements ScriptedBroker {
         }
     }
 
-    private Transport dial(ProxiedBroker broker) throws IOException {
+    private Transport dial(ProxyPort broker) throws IOException {
         IOException failure = new IOException("Nobody has said yet where this broker is.");
-        List<Endpoint> choice = broker.own();
+        List<Endpoint> choice = broker.upstreams();
         for (int i = 0; i < choice.size(); i++) {
             Endpoint own = choice.get(i);
             boolean isLast = i == choice.size() - 1;

@@ -2,6 +2,14 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
+import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.server.Fallback;
+import dev.wirecord.net.internal.server.OfferedVersions;
+import dev.wirecord.net.internal.server.ServerAuthenticator;
+import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
@@ -29,17 +37,19 @@ public final class KafkaServer implements ScriptedBroker {
 
     private final Rules rules = new Rules();
     private final ExecutorService threads = Threads.named("kafka-server");
+    private final ExchangeLog log = new ExchangeLog();
     private final Exchanges exchanges;
-    private final Answers answers;
+    private final ResponseFactory answers;
     private final OfferedVersions offered;
     private final ReadLimits limits;
-    private final Supplier<ServerLogin> logins;
+    private final Supplier<ServerAuthenticator> logins;
     private final Acceptor acceptor;
 
-    KafkaServer(CodecRegistry registry, ListenerConfig listener, ReadLimits limits, Supplier<ServerLogin> logins)
+    KafkaServer(
+            CodecRegistry registry, ListenerConfig listener, ReadLimits limits, Supplier<ServerAuthenticator> logins)
             throws IOException {
-        this.exchanges = new Exchanges(registry);
-        this.answers = new Answers(registry, rules);
+        this.exchanges = new Exchanges(registry, log);
+        this.answers = new ResponseFactory(registry, rules);
         this.offered = new OfferedVersions(registry, answers, logins.get().apis(), Fallback.NONE);
         this.limits = limits;
         this.logins = logins;
@@ -61,7 +71,7 @@ public final class KafkaServer implements ScriptedBroker {
     }
 
     private void serve(Transport wire, String address) throws IOException {
-        ClientSocket client = new ClientSocket(wire, address, exchanges);
+        ClientSocket client = new ClientSocket(wire, address, log);
         Responder responder = new Responder(client, answers, threads);
         ServerConnection connection =
                 new ServerConnection(client, answers, offered, logins.get(), Fallback.NONE, responder);
@@ -87,6 +97,6 @@ public final class KafkaServer implements ScriptedBroker {
     public void close() {
         acceptor.close();
         threads.shutdownNow();
-        exchanges.close(threads);
+        log.close(threads);
     }
 }

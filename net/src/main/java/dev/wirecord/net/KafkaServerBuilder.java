@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
@@ -132,7 +133,7 @@ public final class KafkaServerBuilder {
                     registry == null ? CodecRegistry.load() : registry,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, idleTimeout),
                     ReadLimits.DEFAULT.withMaxFrameBytes(maxRequestBytes),
-                    () -> new ServerLogin(users, session));
+                    () -> new ServerAuthenticator(users, session));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

@@ -1,5 +1,8 @@
 package dev.wirecord.net;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.cluster.BrokerPorts;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
@@ -72,6 +75,7 @@ public final class MockBroker implements ScriptedBroker {
     private final List<Behaviour> behaviours;
     private final GroupCoordinator groups;
     private final BrokerPorts ports;
+    private final Exchanges exchanges;
 
     MockBroker(MockBrokerBuilder options) throws IOException {
         topics = new Topics(cluster, new Storage(options.maxStoredBytes()));
@@ -112,7 +116,18 @@ public final class MockBroker implements ScriptedBroker {
         clock.onAdvance(() -> topics.retain(clock.millis()));
         Apis apis = new Apis(lock);
         behaviours.forEach(behaviour -> behaviour.serve(apis));
-        ports = new BrokerPorts(options, rules, apis, cluster.id(), lock, threads);
+        CodecRegistry registry = CodecRegistry.load();
+        ports = new BrokerPorts(
+                registry,
+                options.listener(),
+                options.brokers(),
+                options::newLogin,
+                rules,
+                apis,
+                cluster.id(),
+                lock,
+                threads);
+        exchanges = new Exchanges(registry, ports.exchanges());
         lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
     }
 
@@ -144,7 +159,7 @@ public final class MockBroker implements ScriptedBroker {
 
     @Override
     public Exchanges exchanges() {
-        return ports.exchanges();
+        return exchanges;
     }
 
     @Override

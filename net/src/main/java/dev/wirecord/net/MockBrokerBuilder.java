@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
@@ -55,8 +56,8 @@ public final class MockBrokerBuilder {
         return new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
     }
 
-    ServerLogin newLogin() {
-        return new ServerLogin(users, Duration.ZERO);
+    ServerAuthenticator newLogin() {
+        return new ServerAuthenticator(users, Duration.ZERO);
     }
 
     /** What clients speak with the brokers, in Kafka's words. */

@@ -1,7 +1,15 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.cluster;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
+import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.server.Fallback;
+import dev.wirecord.net.internal.server.OfferedVersions;
+import dev.wirecord.net.internal.server.ServerAuthenticator;
+import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.ClusterLock;
@@ -11,15 +19,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The ports of a mock's brokers, which share rules and exchanges. */
-final class BrokerPorts {
+public final class BrokerPorts {
 
-    private final CodecRegistry registry = CodecRegistry.load();
     private final ExecutorService threads;
-    private final Exchanges exchanges = new Exchanges(registry);
-    private final Answers answers;
+    private final ExchangeLog exchanges = new ExchangeLog();
+    private final ResponseFactory answers;
     private final List<BrokerPort> ports = new ArrayList<>();
 
     /**
@@ -27,8 +35,11 @@ final class BrokerPorts {
      *
      * @param threads serves the connections; {@link #close} shuts it down
      */
-    BrokerPorts(
-            MockBrokerBuilder options,
+    public BrokerPorts(
+            CodecRegistry registry,
+            ListenerConfig listener,
+            int brokers,
+            Supplier<ServerAuthenticator> logins,
             Rules rules,
             Apis apis,
             String clusterId,
@@ -36,17 +47,17 @@ final class BrokerPorts {
             ExecutorService threads)
             throws IOException {
         this.threads = threads;
-        ListenerConfig listener = options.listener();
-        answers = new Answers(registry, rules);
+
+        answers = new ResponseFactory(registry, rules);
         try {
-            while (ports.size() < options.brokers()) {
+            while (ports.size() < brokers) {
                 Fallback fallback = new BrokerFallback(ports.size() + 1, clusterId, apis);
-                OfferedVersions offered = new OfferedVersions(
-                        registry, answers, options.newLogin().apis(), fallback);
+                OfferedVersions offered =
+                        new OfferedVersions(registry, answers, logins.get().apis(), fallback);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> speak(client, offered, options.newLogin(), fallback),
+                        client -> speak(client, offered, logins.get(), fallback),
                         exchanges,
                         threads,
                         lock));
@@ -57,7 +68,7 @@ final class BrokerPorts {
         }
     }
 
-    private void speak(ClientSocket client, OfferedVersions offered, ServerLogin login, Fallback fallback)
+    private void speak(ClientSocket client, OfferedVersions offered, ServerAuthenticator login, Fallback fallback)
             throws IOException {
         Responder responder = new Responder(client, answers, threads);
         client.serve(
@@ -65,7 +76,7 @@ final class BrokerPorts {
                 new ServerConnection(client, answers, offered, login, fallback, responder)::request);
     }
 
-    Exchanges exchanges() {
+    public ExchangeLog exchanges() {
         return exchanges;
     }
 
@@ -74,26 +85,26 @@ final class BrokerPorts {
     }
 
     /** The broker as clients are told of it. */
-    Node node(int broker) {
+    public Node node(int broker) {
         return port(broker).node(broker);
     }
 
     /** Accepts connections to a broker. The caller holds the cluster lock. */
-    void open(int broker) {
+    public void open(int broker) {
         port(broker).open();
     }
 
     /** Rejects new connections to a broker and returns the existing ones. The caller holds the cluster lock. */
-    List<ClientSocket> shut(int broker) {
+    public List<ClientSocket> shut(int broker) {
         return port(broker).shut();
     }
 
     /** The addresses of all brokers, whether they run or not. */
-    String addresses() {
+    public String addresses() {
         return ports.stream().map(port -> port.address().toString()).collect(Collectors.joining(","));
     }
 
-    void close() {
+    public void close() {
         ports.forEach(BrokerPort::close);
         threads.shutdownNow();
         exchanges.close(threads);

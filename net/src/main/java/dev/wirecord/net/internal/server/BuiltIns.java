@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
@@ -13,9 +13,9 @@ import java.util.Optional;
 final class BuiltIns {
 
     private final OfferedVersions offered;
-    private final ServerLogin login;
+    private final ServerAuthenticator login;
 
-    BuiltIns(OfferedVersions offered, ServerLogin login) {
+    BuiltIns(OfferedVersions offered, ServerAuthenticator login) {
         this.offered = offered;
         this.login = login;
     }

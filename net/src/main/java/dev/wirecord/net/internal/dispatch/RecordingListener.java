@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingWriter;

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /** The ports that stand for the brokers of a cluster. A broker gets one when it is first named, and keeps it. */
-final class ProxiedCluster {
+public final class ProxiedCluster {
 
     private static final int MAX_PORT = (1 << 16) - 1;
 
     private final ListenerConfig first;
-    private final ProxiedBroker.Session session;
+    private final ProxyPort.Session session;
     private final Executor threads;
-    private final List<ProxiedBroker> all = new ArrayList<>();
-    private final Map<Integer, ProxiedBroker> byId = new HashMap<>();
+    private final List<ProxyPort> all = new ArrayList<>();
+    private final Map<Integer, ProxyPort> byId = new HashMap<>();
 
     /** The nodes that answers name without an id, such as controllers. */
-    private final Map<Endpoint, ProxiedBroker> byAddress = new HashMap<>();
+    private final Map<Endpoint, ProxyPort> byAddress = new HashMap<>();
 
     private int nextPort;
 
     /** Takes ports upwards from the listener's, or any free ones where that is 0. */
-    ProxiedCluster(ListenerConfig first, ProxiedBroker.Session session, Executor threads) {
+    public ProxiedCluster(ListenerConfig first, ProxyPort.Session session, Executor threads) {
         this.first = first;
         this.session = session;
         this.threads = threads;
@@ -36,30 +36,29 @@ final class ProxiedCluster {
     }
 
     /** The port where clients start, which leads to any broker that answers. */
-    synchronized ProxiedBroker start(List<Endpoint> brokers) {
-        ProxiedBroker start = open();
+    public synchronized ProxyPort start(List<Endpoint> brokers) {
+        ProxyPort start = open();
         start.moveTo(brokers);
         return start;
     }
 
     /** The port of a broker, which the proxy need not have heard of. */
-    synchronized ProxiedBroker broker(int id) {
+    public synchronized ProxyPort broker(int id) {
         return byId.computeIfAbsent(id, any -> open());
     }
 
     /** The address that clients get for a broker's own. */
-    synchronized BrokerAddress replace(BrokerAddress broker) {
+    public synchronized BrokerAddress replace(BrokerAddress broker) {
         Endpoint own = new Endpoint(broker.host(), broker.port());
-        ProxiedBroker port =
-                broker.nodeId() >= 0 ? broker(broker.nodeId()) : byAddress.computeIfAbsent(own, any -> open());
+        ProxyPort port = broker.nodeId() >= 0 ? broker(broker.nodeId()) : byAddress.computeIfAbsent(own, any -> open());
         port.moveTo(List.of(own));
         return broker.at(port.endpoint().host(), port.endpoint().port());
     }
 
-    private ProxiedBroker open() {
+    private ProxyPort open() {
         while (true) {
             try {
-                ProxiedBroker port = new ProxiedBroker(first.at(nextPort), session, threads);
+                ProxyPort port = new ProxyPort(first.at(nextPort), session, threads);
                 nextPort = nextPort == 0 ? 0 : nextPort + 1;
                 all.add(port);
                 return port;
@@ -73,7 +72,7 @@ final class ProxiedCluster {
         }
     }
 
-    synchronized void close() {
-        all.forEach(ProxiedBroker::close);
+    public synchronized void close() {
+        all.forEach(ProxyPort::close);
     }
 }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import static dev.wirecord.type.Changes.each;
 

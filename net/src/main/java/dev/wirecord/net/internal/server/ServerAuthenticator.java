@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
@@ -18,7 +18,7 @@ import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
 /** Whether one client is logged in. It may log in again, and has to when its session ends (KIP-368). */
-final class ServerLogin {
+public final class ServerAuthenticator {
 
     private static final Set<Integer> BEFORE_LOGIN =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
@@ -38,7 +38,7 @@ final class ServerLogin {
      * @param users who may log in; null lets everybody in without a login
      * @param session how long a login holds; zero for as long as the connection
      */
-    ServerLogin(@Nullable SaslUsers users, Duration session) {
+    public ServerAuthenticator(@Nullable SaslUsers users, Duration session) {
         this.users = users;
         this.session = session;
     }
@@ -48,7 +48,7 @@ final class ServerLogin {
     }
 
     /** The keys of the APIs that are answered without a rule. */
-    Set<Integer> apis() {
+    public Set<Integer> apis() {
         return users == null ? Set.of(ApiKeys.API_VERSIONS) : BEFORE_LOGIN;
     }
 
@@ -75,7 +75,7 @@ final class ServerLogin {
     }
 
     /** Starts authentication: with raw tokens after SaslHandshake v0, with SaslAuthenticate after later versions. */
-    SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
+    public SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
         SaslUsers known = requireUsers();
         KafkaError error = KafkaError.NONE;
         try {

@@ -1,9 +1,13 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestFrame;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.FetchErrorInjector;
+import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
@@ -22,24 +26,24 @@ import javax.security.sasl.SaslException;
  * One client's connection to a server that is made of rules. A rule that leaves a request alone leaves it to older ones, and the
  * oldest to what the server does by itself.
  */
-final class ServerConnection {
+public final class ServerConnection {
 
     private static final Logger LOG = System.getLogger(ServerConnection.class.getName());
 
     private final ClientSocket client;
-    private final Answers answers;
+    private final ResponseFactory answers;
     private final OfferedVersions offered;
-    private final ServerLogin login;
+    private final ServerAuthenticator login;
     private final BuiltIns builtIns;
     private final Fallback fallback;
     private final Responder responder;
-    private final FetchSessions sessions = new FetchSessions();
+    private final FetchErrorInjector sessions = new FetchErrorInjector();
 
-    ServerConnection(
+    public ServerConnection(
             ClientSocket client,
-            Answers answers,
+            ResponseFactory answers,
             OfferedVersions offered,
-            ServerLogin login,
+            ServerAuthenticator login,
             Fallback fallback,
             Responder responder) {
         this.client = client;
@@ -52,7 +56,7 @@ final class ServerConnection {
     }
 
     /** Takes a frame of the client. */
-    void request(ByteBuffer frame) throws IOException {
+    public void request(ByteBuffer frame) throws IOException {
         Exchange exchange = client.request(frame);
         if (!login.permits(exchange)) {
             String reason = exchange.isToken() ? " sent a frame without a request header" : " is not authenticated";

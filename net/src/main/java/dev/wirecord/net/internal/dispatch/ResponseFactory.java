@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
@@ -22,48 +22,48 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads requests, asks the rules about them, and makes the frames of answers. */
-final class Answers {
+public final class ResponseFactory {
 
     /** Brokers refuse larger requests on their own; how large an answer may be is for the client to say. */
-    static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
+    public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
-    private static final Logger LOG = System.getLogger(Answers.class.getName());
+    private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
 
     private final CodecRegistry registry;
     private final Rules rules;
     private final Frames frames;
     private final ErrorResponses errors;
 
-    Answers(CodecRegistry registry, Rules rules) {
+    public ResponseFactory(CodecRegistry registry, Rules rules) {
         this.registry = registry;
         this.rules = rules;
         this.frames = new Frames(registry, ReadProfile.KAFKA, LIMITS);
         this.errors = new ErrorResponses(registry);
     }
 
-    Frames frames() {
+    public Frames frames() {
         return frames;
     }
 
     /** The request's record. */
-    Object request(Exchange exchange) {
+    public Object request(Exchange exchange) {
         return exchange.request(frames).body();
     }
 
     /** What the rules say about a request, the newest first. One that no rule is for is not decoded. */
-    Iterator<Decision<Object, Object>> decide(Exchange exchange) {
+    public Iterator<Decision<Object, Object>> decide(Exchange exchange) {
         boolean isConcerned =
                 !exchange.isToken() && apis().contains(exchange.id().apiKey());
         return isConcerned ? rules.decide(request(exchange)) : Collections.emptyIterator();
     }
 
     /** The keys of the APIs with rules: asked again for each request, as rules come and go. */
-    Set<Integer> apis() {
+    public Set<Integer> apis() {
         return apis(registry, rules.types());
     }
 
     /** The keys of the APIs that requests are of. */
-    static Set<Integer> apis(CodecRegistry registry, Set<Class<?>> requests) {
+    public static Set<Integer> apis(CodecRegistry registry, Set<Class<?>> requests) {
         return requests.isEmpty()
                 ? Set.of()
                 : requests.stream()
@@ -73,7 +73,7 @@ final class Answers {
     }
 
     /** The frame of a response, in the version of the request. */
-    ByteBuffer encode(Exchange exchange, Object response) {
+    public ByteBuffer encode(Exchange exchange, Object response) {
         return encode(
                 exchange,
                 exchange.id().apiVersion(),
@@ -82,12 +82,12 @@ final class Answers {
     }
 
     /** The frame of a response. */
-    ByteBuffer encode(Exchange exchange, int version, ResponseHeader header, Object response) {
+    public ByteBuffer encode(Exchange exchange, int version, ResponseHeader header, Object response) {
         return ByteBuffer.wrap(frames.encodeResponse(exchange.id().apiKey(), version, header, response));
     }
 
     /** The response that tells a client of an error, or nothing where none can carry it. */
-    Optional<Object> error(Exchange exchange, Object request, KafkaError error) {
+    public Optional<Object> error(Exchange exchange, Object request, KafkaError error) {
         try {
             return errors.create(request, exchange.id().apiVersion(), error);
         } catch (InvalidValueException e) {
@@ -100,12 +100,12 @@ final class Answers {
     }
 
     /** The frame of such a response. */
-    Optional<ByteBuffer> fail(Exchange exchange, KafkaError error) {
+    public Optional<ByteBuffer> fail(Exchange exchange, KafkaError error) {
         return error(exchange, request(exchange), error).map(response -> encode(exchange, response));
     }
 
     /** The same response with an error in it, where it has a place for one. */
-    Object mark(Exchange exchange, Object response, KafkaError error) {
+    public Object mark(Exchange exchange, Object response, KafkaError error) {
         return errors.mark(response, exchange.id().apiVersion(), error).orElse(response);
     }
 }

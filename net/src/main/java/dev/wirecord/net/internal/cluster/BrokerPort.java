@@ -1,5 +1,7 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.cluster;
 
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -25,7 +27,7 @@ final class BrokerPort {
     private boolean isOpen;
 
     /** Takes a port, which ends all connections at first. */
-    BrokerPort(ListenerConfig listener, Speaker speaker, Exchanges exchanges, Executor threads, ClusterLock lock)
+    BrokerPort(ListenerConfig listener, Speaker speaker, ExchangeLog exchanges, Executor threads, ClusterLock lock)
             throws IOException {
         this.lock = lock;
         acceptor = Acceptor.start(

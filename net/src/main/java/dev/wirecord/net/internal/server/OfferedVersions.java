@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.server;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -13,6 +13,7 @@ import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.util.List;
@@ -25,10 +26,10 @@ import java.util.stream.Collectors;
  * What a server says that it serves: the APIs with rules or other answers, in all versions that the registry knows, and its
  * own.
  */
-final class OfferedVersions {
+public final class OfferedVersions {
 
     private final CodecRegistry registry;
-    private final Answers answers;
+    private final ResponseFactory answers;
     private final Set<Integer> builtIn;
     private final Map<Integer, Versions> others;
     private final Fallback fallback;
@@ -38,7 +39,7 @@ final class OfferedVersions {
      *
      * @param builtIn the keys of the APIs that it answers without a rule
      */
-    OfferedVersions(CodecRegistry registry, Answers answers, Set<Integer> builtIn, Fallback fallback) {
+    public OfferedVersions(CodecRegistry registry, ResponseFactory answers, Set<Integer> builtIn, Fallback fallback) {
         this.registry = registry;
         this.answers = answers;
         this.builtIn = builtIn;
@@ -49,7 +50,7 @@ final class OfferedVersions {
     }
 
     /** Whether a request is of an API with rules or other answers, and of a version that the registry knows. */
-    boolean contains(RequestId id) {
+    public boolean contains(RequestId id) {
         Versions served = others.get(id.apiKey());
         return served == null
                 ? answers.apis().contains(id.apiKey())
@@ -58,7 +59,7 @@ final class OfferedVersions {
     }
 
     /** The answer to an ApiVersions request. */
-    ApiVersionsResponse response(Exchange exchange) {
+    public ApiVersionsResponse response(Exchange exchange) {
         KafkaError error = isKnown(exchange.id()) ? fallback.check(exchange) : KafkaError.UNSUPPORTED_VERSION;
         Map<String, Integer> features = fallback.features();
         return new ApiVersionsResponseBuilder()

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +8,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.kafka.KafkaCodecs;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.schema.MessageSchema;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fetch responses are written, and read again after they have passed, by kafka-clients. */
-class PassingFetchTest {
+class StreamedFetchTest {
 
     private static final MessageSchema RESPONSE =
             CodecRegistry.of(new KafkaCodecs()).response(ApiKeys.FETCH).schema();
@@ -138,12 +139,12 @@ class PassingFetchTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteBuffer copy = ByteBuffer.allocate(frame.length);
         FrameInput in = FrameInput.responses(new ByteArrayInputStream(frame));
-        in.next(Answers.LIMITS);
+        in.next(ResponseFactory.LIMITS);
         StreamedFrame passing = in.passTo(out, copy);
         if (isDamaged) {
-            assertThrows(MalformedMessageException.class, () -> PassingFetch.pass(RESPONSE, version, passing));
+            assertThrows(MalformedMessageException.class, () -> StreamedFetch.pass(RESPONSE, version, passing));
         } else {
-            PassingFetch.pass(RESPONSE, version, passing);
+            StreamedFetch.pass(RESPONSE, version, passing);
         }
         passing.end();
         assertArrayEquals(out.toByteArray(), copy.array());

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.dispatch;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
@@ -12,28 +12,28 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** A client's connection, seen from the side that answers. Any thread may answer; one reads. */
-final class ClientSocket {
+public final class ClientSocket {
 
     /** Many more than any client sends ahead. A client that never reads its answers is not read either. */
     private static final int MOST_OPEN = 1000;
 
-    interface FrameHandler {
+    public interface FrameHandler {
         void handle(ByteBuffer frame) throws IOException;
     }
 
     private final Transport wire;
     private final Conversation conversation;
-    private final Exchanges exchanges;
+    private final ExchangeLog exchanges;
     private boolean isClosed;
 
-    ClientSocket(Transport wire, String address, Exchanges exchanges) {
+    public ClientSocket(Transport wire, String address, ExchangeLog exchanges) {
         this.wire = wire;
         this.conversation = new Conversation(address);
         this.exchanges = exchanges;
     }
 
     /** Reads requests until the client has no more to say, or the connection is closed. */
-    void read(ReadLimits limits, FrameHandler handler) throws IOException {
+    public void read(ReadLimits limits, FrameHandler handler) throws IOException {
         FrameInput frames = FrameInput.requests(wire.in());
         while (frames.next(limits)) {
             ByteBuffer frame = frames.whole();
@@ -43,7 +43,7 @@ final class ClientSocket {
     }
 
     /** Reads requests as {@link #read} does, where nobody else speaks with the client. */
-    void serve(ReadLimits limits, FrameHandler handler) throws IOException {
+    public void serve(ReadLimits limits, FrameHandler handler) throws IOException {
         try {
             read(limits, handler);
         } finally {
@@ -52,7 +52,7 @@ final class ClientSocket {
     }
 
     /** Notes that nothing more is said on either side. */
-    void end() {
+    public void end() {
         exchanges.end(this);
     }
 
@@ -72,39 +72,39 @@ final class ClientSocket {
     }
 
     /** Takes a frame of the client. */
-    Exchange request(ByteBuffer frame) {
+    public Exchange request(ByteBuffer frame) {
         Exchange exchange = conversation.request(frame);
         exchanges.add(exchange, this);
         return exchange;
     }
 
     /** The request that a broker's frame answers. */
-    Exchange response(ByteBuffer frame) {
+    public Exchange response(ByteBuffer frame) {
         return conversation.response(frame);
     }
 
     /** Answers a request, once those before it are answered. */
-    synchronized void answer(Exchange exchange, ByteBuffer answer) throws IOException {
+    public synchronized void answer(Exchange exchange, ByteBuffer answer) throws IOException {
         // Taken out and written in one go, or another thread's answers could get between.
         for (ByteBuffer ready : conversation.answer(exchange, answer)) {
             wire.write(ready);
         }
-        exchanges.answered(exchange);
+        exchanges.finish(exchange);
         notifyAll();
     }
 
     /** Whether somebody wants to see whole answers. */
-    boolean isWatched() {
+    public boolean isWatched() {
         return exchanges.hasListeners();
     }
 
     /** What writes an answer while it arrives, and returns a copy where it keeps one. */
-    interface PassingAnswer {
+    public interface PassingAnswer {
         Optional<ByteBuffer> writeTo(OutputStream out) throws IOException;
     }
 
     /** Passes an answer on while it arrives, once those before it are answered. */
-    void pass(Exchange exchange, PassingAnswer answer) throws IOException {
+    public void pass(Exchange exchange, PassingAnswer answer) throws IOException {
         awaitTurn(exchange);
         // Nobody else writes meanwhile, as this answer is the next.
         Optional<ByteBuffer> copy = answer.writeTo(wire.out());
@@ -112,7 +112,7 @@ final class ClientSocket {
             for (ByteBuffer ready : conversation.passed(exchange, copy)) {
                 wire.write(ready);
             }
-            exchanges.answered(exchange);
+            exchanges.finish(exchange);
             notifyAll();
         }
     }
@@ -129,11 +129,11 @@ final class ClientSocket {
     }
 
     /** Writes the first half of an answer, as a connection does that breaks. */
-    void writeHalf(ByteBuffer answer) throws IOException {
+    public void writeHalf(ByteBuffer answer) throws IOException {
         wire.write(answer.duplicate().limit(answer.position() + answer.remaining() / 2));
     }
 
-    void close() {
+    public void close() {
         wire.close();
         endWaiting();
     }

@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** What a server does with the requests that no rule answers. */
-interface Fallback {
+public interface Fallback {
 
     /** Nothing. */
     Fallback NONE = new Fallback() {

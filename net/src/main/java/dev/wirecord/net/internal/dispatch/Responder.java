@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
@@ -17,31 +17,31 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of one connection in a broker's place. A request that fails is answered with an error, never left open. */
-final class Responder {
+public final class Responder {
 
     private static final Logger LOG = System.getLogger(Responder.class.getName());
 
     private final ClientSocket client;
-    private final Answers answers;
+    private final ResponseFactory answers;
     private final Executor threads;
 
     /** The one that reads requests: it may wait until the client has taken an answer. */
     private final Thread reader = Thread.currentThread();
 
     /** Answers a client, whose requests are read by the calling thread. */
-    Responder(ClientSocket client, Answers answers, Executor threads) {
+    public Responder(ClientSocket client, ResponseFactory answers, Executor threads) {
         this.client = client;
         this.answers = answers;
         this.threads = threads;
     }
 
     /** The request's record. */
-    Object request(Exchange exchange) {
+    public Object request(Exchange exchange) {
         return answers.request(exchange);
     }
 
     /** What the newest rule says about a request, after the delay that it asks for. */
-    Decision<Object, Object> decide(Exchange exchange) throws IOException {
+    public Decision<Object, Object> decide(Exchange exchange) throws IOException {
         Iterator<Decision<Object, Object>> decisions = answers.decide(exchange);
         Decision<Object, Object> decision = decisions.hasNext() ? decisions.next() : Decision.pass();
         pause(decision.delay());
@@ -49,7 +49,7 @@ final class Responder {
     }
 
     /** Waits, and with it all that the client sends afterwards. */
-    static void pause(Duration delay) throws IOException {
+    public static void pause(Duration delay) throws IOException {
         // To sleep for no time at all hands the core to others, which costs a request more than all the rest.
         if (delay.isZero()) {
             return;
@@ -63,12 +63,12 @@ final class Responder {
     }
 
     /** Answers as a rule says. */
-    void answer(Exchange exchange, Action.Answer<Object, Object> action) {
+    public void answer(Exchange exchange, Action.Answer<Object, Object> action) {
         answer(exchange, respond(action, answers.request(exchange)));
     }
 
     /** What a rule answers, or what went wrong in it. */
-    static CompletionStage<Object> respond(Action.Answer<Object, Object> action, Object request) {
+    public static CompletionStage<Object> respond(Action.Answer<Object, Object> action, Object request) {
         try {
             return action.answer().apply(request).thenApply(response -> response);
         } catch (RuntimeException | Error e) { // such as a failed assertion in the rule
@@ -80,7 +80,7 @@ final class Responder {
      * Answers when the response is there. Whoever completes it, such as a scheduler of the program, does not wait for this
      * client.
      */
-    void answer(Exchange exchange, CompletionStage<Object> response) {
+    public void answer(Exchange exchange, CompletionStage<Object> response) {
         response.thenApply(body -> answers.encode(exchange, body))
                 .whenCompleteAsync((frame, error) -> answer(exchange, frame, error), this::execute);
     }
@@ -108,12 +108,12 @@ final class Responder {
     }
 
     /** Answers with an error. */
-    void fail(Exchange exchange, KafkaError error) throws IOException {
+    public void fail(Exchange exchange, KafkaError error) throws IOException {
         send(exchange, answers.fail(exchange, error));
     }
 
     /** The same response with an error in it. */
-    Object mark(Exchange exchange, Object response, KafkaError error) {
+    public Object mark(Exchange exchange, Object response, KafkaError error) {
         return answers.mark(exchange, response, error);
     }
 

@@ -1,10 +1,11 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.cluster;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import java.util.Map;

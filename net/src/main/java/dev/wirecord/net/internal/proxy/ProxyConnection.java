@@ -1,9 +1,13 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.FetchErrorInjector;
+import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.ProtocolDetector;
 import dev.wirecord.net.internal.transport.Transport;
@@ -20,25 +24,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /** One client's connection and the one to its broker, each read by a thread of its own. */
-final class Connection {
+public final class ProxyConnection {
 
-    private static final Logger LOG = System.getLogger(Connection.class.getName());
+    private static final Logger LOG = System.getLogger(ProxyConnection.class.getName());
 
     /** Larger answers are passed on while they arrive, where nothing in them can change. */
     private static final int LARGE = 1 << 16;
 
     private final ClientSocket client;
     private final Transport upstream;
-    private final ProxiedBroker broker;
+    private final ProxyPort broker;
     private final Responder responder;
-    private final Relay relay;
+    private final ResponseRewriter relay;
 
     /** What is still to be done with answers that the broker owes. */
     private final Map<Exchange, Action<Object, Object>> actions = new ConcurrentHashMap<>();
 
-    private final FetchSessions sessions = new FetchSessions();
+    private final FetchErrorInjector sessions = new FetchErrorInjector();
 
-    Connection(ClientSocket client, Transport upstream, ProxiedBroker broker, Responder responder, Relay relay) {
+    public ProxyConnection(
+            ClientSocket client, Transport upstream, ProxyPort broker, Responder responder, ResponseRewriter relay) {
         this.client = client;
         this.upstream = upstream;
         this.broker = broker;
@@ -47,10 +52,10 @@ final class Connection {
     }
 
     /** Takes a frame of the client. */
-    void request(ByteBuffer frame) throws IOException {
+    public void request(ByteBuffer frame) throws IOException {
         Exchange exchange = client.request(frame);
         Responder.pause(broker.delay());
-        broker.awaitVoice();
+        broker.awaitNotSilent();
         if (exchange.isToken()) {
             upstream.write(exchange.frame());
         } else if (relay.knows(exchange.id())) {
@@ -108,24 +113,24 @@ final class Connection {
     }
 
     /** Relays until the broker closes the connection, which closes both. */
-    void relayResponses() {
+    public void relayResponses() {
         try {
             FrameInput frames = FrameInput.responses(upstream.in());
-            while (frames.next(Answers.LIMITS)) {
-                broker.awaitVoice();
+            while (frames.next(ResponseFactory.LIMITS)) {
+                broker.awaitNotSilent();
                 if (frames.size() <= LARGE || !pass(frames)) {
                     response(frames.whole());
                 }
             }
         } catch (IOException | RejectedExecutionException e) {
             if (ProtocolDetector.isReason(e)) {
-                LOG.log(Level.WARNING, "cannot speak with " + broker.own() + ": " + e.getMessage());
+                LOG.log(Level.WARNING, "cannot speak with " + broker.upstreams() + ": " + e.getMessage());
             } else {
                 LOG.log(Level.DEBUG, "the connection to a broker ended", e);
             }
         } catch (RuntimeException e) {
             // Such as an answer that is none, or a broker for which there is no port.
-            LOG.log(Level.WARNING, "closed the connection to " + broker.own(), e);
+            LOG.log(Level.WARNING, "closed the connection to " + broker.upstreams(), e);
         } finally {
             client.close();
         }

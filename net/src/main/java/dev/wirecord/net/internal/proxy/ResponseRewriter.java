@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -9,6 +9,7 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.net.rule.Action;
@@ -27,26 +28,26 @@ import org.jspecify.annotations.Nullable;
  * Decides what a client gets to see of a broker's answers. It decodes only what a rule or an address asks for: what it does not
  * know passes.
  */
-final class Relay {
+public final class ResponseRewriter {
 
-    private static final Logger LOG = System.getLogger(Relay.class.getName());
+    private static final Logger LOG = System.getLogger(ResponseRewriter.class.getName());
 
     /** The largest answer that is kept when it passes while it arrives. */
     private static final int MOST_KEPT = 1 << 20;
 
     private final CodecRegistry registry;
-    private final Answers answers;
+    private final ResponseFactory answers;
     private final BrokerAddresses addresses;
     private final AtomicLong undecoded = new AtomicLong();
 
-    Relay(CodecRegistry registry, Answers answers, BrokerAddresses addresses) {
+    public ResponseRewriter(CodecRegistry registry, ResponseFactory answers, BrokerAddresses addresses) {
         this.registry = registry;
         this.answers = answers;
         this.addresses = addresses;
     }
 
     /** How many requests and answers have passed as bytes because they cannot be decoded. */
-    long undecoded() {
+    public long undecoded() {
         return undecoded.get();
     }
 
@@ -68,7 +69,7 @@ final class Relay {
      * The frame for the client, which is the broker's own where nothing in it changes, or where it cannot be read. What the rule
      * throws that changes it, this throws.
      */
-    ByteBuffer response(Exchange exchange, ByteBuffer frame, Action<Object, Object> action) {
+    public ByteBuffer response(Exchange exchange, ByteBuffer frame, Action<Object, Object> action) {
         boolean isOffer = exchange.id().apiKey() == ApiKeys.API_VERSIONS;
         boolean isConcerned = isOffer
                 || action instanceof Action.Change
@@ -126,13 +127,13 @@ final class Relay {
      *
      * @return a copy; empty for a large one
      */
-    Optional<ByteBuffer> pass(Exchange exchange, FrameInput frames, OutputStream client) throws IOException {
+    public Optional<ByteBuffer> pass(Exchange exchange, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
         ByteBuffer copy = size <= MOST_KEPT ? ByteBuffer.allocate(size) : null;
         StreamedFrame frame = frames.passTo(client, copy);
         if (exchange.id().apiKey() == ApiKeys.FETCH) {
             try {
-                PassingFetch.pass(
+                StreamedFetch.pass(
                         registry.response(ApiKeys.FETCH).schema(), exchange.id().apiVersion(), frame);
             } catch (KafkaCodecException e) {
                 countUndecoded(exchange, e);

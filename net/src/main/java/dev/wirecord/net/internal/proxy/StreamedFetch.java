@@ -1,4 +1,4 @@
-package dev.wirecord.net;
+package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.schema.ArrayType;
@@ -15,7 +15,7 @@ import java.util.List;
  * has left already, so others cannot take their place. Their tag becomes one that clients do not know, and these ask for
  * Metadata instead.
  */
-final class PassingFetch {
+final class StreamedFetch {
 
     private static final String ADDRESSES = "NodeEndpoints";
 
@@ -25,7 +25,7 @@ final class PassingFetch {
     private final int version;
     private final StreamedFrame frame;
 
-    private PassingFetch(int version, StreamedFrame frame) {
+    private StreamedFetch(int version, StreamedFrame frame) {
         this.version = version;
         this.frame = frame;
     }
@@ -33,7 +33,7 @@ final class PassingFetch {
     /** Passes on all that can have addresses. The rest of the frame is left, and all of it in versions without them. */
     static void pass(MessageSchema response, int version, StreamedFrame frame) throws IOException {
         if (response.body().fields().stream().anyMatch(field -> isAddresses(field, version))) {
-            PassingFetch walk = new PassingFetch(version, frame);
+            StreamedFetch walk = new StreamedFetch(version, frame);
             frame.pass(Integer.BYTES);
             walk.tagSection(List.of());
             walk.struct(response.body());

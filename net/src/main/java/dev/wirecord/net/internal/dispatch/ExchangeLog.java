@@ -1,0 +1,174 @@
+package dev.wirecord.net.internal.dispatch;
+
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.Redactor;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Keeps the latest exchanges of all connections, and passes finished ones to listeners and recordings. Thread-safe. */
+public final class ExchangeLog {
+    private static final Logger LOG = System.getLogger(ExchangeLog.class.getName());
+    private static final int CLOSE_TIMEOUT_SECONDS = 2;
+    private static final int MAX_EXCHANGES = 1000;
+    private static final long MAX_BYTES = 64L << 20;
+
+    /** The retained exchanges, oldest first, with their sizes in bytes. */
+    private final Map<Exchange, Long> history = new LinkedHashMap<>();
+
+    /** The exchanges whose responses are due. A client can have the same address on connections to different ports. */
+    private final Map<Exchange, ClientSocket> open = new LinkedHashMap<>();
+
+    private final List<RecordingListener> recordings = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Exchange>> listeners = new CopyOnWriteArrayList<>();
+    private long bytes;
+    private long changes;
+
+    public void listen(Consumer<Exchange> listener) {
+        listeners.add(listener);
+    }
+
+    public boolean hasListeners() {
+        return !listeners.isEmpty();
+    }
+
+    /** Writes every exchange that finishes from now on to a file. */
+    public void record(Path file, Redactor redactor) throws IOException {
+        RecordingListener recording = new RecordingListener(file, redactor);
+        recordings.add(recording);
+        listen(recording);
+    }
+
+    /**
+     * Closes all recordings, after the connections have reported their in-flight requests.
+     *
+     * @param threads serves the connections, and has been shut down
+     */
+    public void close(ExecutorService threads) {
+        try {
+            if (!recordings.isEmpty() && !threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.log(Level.DEBUG, "Closing a recording while a connection is still busy");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        recordings.forEach(RecordingListener::close);
+    }
+
+    public void add(Exchange exchange, ClientSocket client) {
+        synchronized (this) {
+            if (exchange.expectsResponse()) {
+                open.put(exchange, client);
+            }
+            grow(exchange, exchange.frame());
+            signal();
+        }
+        if (!exchange.expectsResponse()) {
+            notifyListeners(exchange);
+        }
+    }
+
+    /** Marks an exchange as finished, with or without a response. Later calls for the same exchange have no effect. */
+    void finish(Exchange exchange) {
+        synchronized (this) {
+            if (open.remove(exchange) == null) {
+                return;
+            }
+            if (history.containsKey(exchange)) {
+                exchange.answer().ifPresent(frame -> grow(exchange, frame));
+            }
+            signal();
+        }
+        notifyListeners(exchange);
+    }
+
+    /** Finishes the exchanges of a closed connection. */
+    public void end(ClientSocket client) {
+        List<Exchange> unanswered;
+        synchronized (this) {
+            unanswered = open.keySet().stream()
+                    .filter(each -> open.get(each) == client)
+                    .toList();
+        }
+        unanswered.forEach(this::finish);
+    }
+
+    private void notifyListeners(Exchange exchange) {
+        for (Consumer<Exchange> listener : listeners) {
+            try {
+                listener.accept(exchange);
+            } catch (RuntimeException | Error e) { // the client is not to blame
+                LOG.log(Level.WARNING, "A listener failed for " + exchange, e);
+            }
+        }
+    }
+
+    /** Counts the bytes of a frame, and evicts the oldest exchanges beyond the limits. */
+    private void grow(Exchange exchange, ByteBuffer frame) {
+        history.merge(exchange, (long) frame.remaining(), Long::sum);
+        bytes += frame.remaining();
+        Iterator<Long> oldest = history.values().iterator();
+        while (history.size() > MAX_EXCHANGES || (bytes > MAX_BYTES && history.size() > 1)) {
+            bytes -= oldest.next();
+            oldest.remove();
+        }
+    }
+
+    private void signal() {
+        changes++;
+        notifyAll();
+    }
+
+    public synchronized void clear() {
+        history.clear();
+        bytes = 0;
+    }
+
+    /** Returns the retained exchanges, oldest first. */
+    public synchronized List<Exchange> all() {
+        return List.copyOf(history.keySet());
+    }
+
+    /** Returns the retained exchanges for which no client is waiting, oldest first. */
+    public synchronized List<Exchange> finished() {
+        return history.keySet().stream()
+                .filter(exchange -> !open.containsKey(exchange))
+                .toList();
+    }
+
+    /** Returns a counter that grows whenever an exchange starts or finishes. */
+    public synchronized long changes() {
+        return changes;
+    }
+
+    /**
+     * Waits until {@link #changes} differs from a value seen earlier.
+     *
+     * @param deadline in terms of {@link System#nanoTime}
+     * @return false on timeout
+     */
+    public synchronized boolean awaitChange(long seen, long deadline) {
+        try {
+            for (long left = deadline - System.nanoTime(); changes == seen; left = deadline - System.nanoTime()) {
+                if (left <= 0) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for clients.", e);
+        }
+    }
+}

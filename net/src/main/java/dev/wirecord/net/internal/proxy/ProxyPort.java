@@ -1,0 +1,118 @@
+package dev.wirecord.net.internal.proxy;
+
+import dev.wirecord.net.internal.transport.Acceptor;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Transport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A port of the proxy, the upstream addresses that it leads to, and the faults injected into it. Thread-safe. */
+public final class ProxyPort {
+    /** Serves one client until its connection ends. */
+    public interface Session {
+        void run(Transport client, String address, ProxyPort port) throws IOException;
+    }
+
+    private final ListenerConfig listener;
+    private final Session session;
+    private final Executor threads;
+    private final Endpoint endpoint;
+
+    private List<Endpoint> upstreams = List.of();
+    private @Nullable Acceptor acceptor;
+    private boolean isSilent;
+    private Duration delay = Duration.ZERO;
+
+    /** Binds the port and starts to accept connections. */
+    ProxyPort(ListenerConfig listener, Session session, Executor threads) throws IOException {
+        this.session = session;
+        this.threads = threads;
+        Acceptor first = Acceptor.start(listener, this::run, threads);
+        this.acceptor = first;
+        this.listener = listener.at(first.port());
+        this.endpoint = first.address();
+    }
+
+    private void run(Transport client, String from) throws IOException {
+        session.run(client, from, this);
+    }
+
+    /** Returns the address that is advertised to clients. */
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    /** Returns the addresses to try, in order: none until a response has named the broker. */
+    public synchronized List<Endpoint> upstreams() {
+        return upstreams;
+    }
+
+    public synchronized void moveTo(List<Endpoint> newUpstreams) {
+        upstreams = newUpstreams;
+    }
+
+    /** Moves an address that has just worked to the front. */
+    public synchronized void prefer(Endpoint working) {
+        if (upstreams.indexOf(working) > 0) {
+            upstreams = Stream.concat(Stream.of(working), upstreams.stream().filter(each -> !each.equals(working)))
+                    .toList();
+        }
+    }
+
+    /** Releases the port and closes its connections. */
+    public synchronized void close() {
+        change(false, Duration.ZERO);
+        if (acceptor != null) {
+            acceptor.close();
+            acceptor = null;
+        }
+    }
+
+    /** Replaces the injected faults, and binds the port again if it was closed. */
+    public synchronized void listen(boolean silent, Duration newDelay) {
+        change(silent, newDelay);
+        try {
+            if (acceptor == null) {
+                acceptor = Acceptor.start(listener, this::run, threads);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    private void change(boolean silent, Duration newDelay) {
+        isSilent = silent;
+        delay = newDelay;
+        notifyAll();
+    }
+
+    /**
+     * Waits while the broker is silenced.
+     *
+     * @throws IOException if the port is closed, so that nothing that was held back gets through
+     */
+    synchronized void awaitNotSilent() throws IOException {
+        try {
+            while (isSilent) {
+                wait();
+            }
+            if (acceptor == null) {
+                throw new IOException("the port refuses connections");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("closed while the broker was silenced", e);
+        }
+    }
+
+    /** Returns the delay injected before each request. */
+    public synchronized Duration delay() {
+        return delay;
+    }
+}
