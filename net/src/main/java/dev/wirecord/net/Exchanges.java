@@ -5,6 +5,7 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.transport.Deadline;
 import java.io.IOException;
@@ -40,9 +41,9 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
     private final ExchangeLog log;
 
-    Exchanges(CodecRegistry registry, ExchangeLog log) {
-        this.log = log;
-        this.registry = registry;
+    Exchanges(Dispatcher dispatcher) {
+        this.log = dispatcher.log();
+        this.registry = dispatcher.registry();
         this.redactor = new Redactor(registry);
     }
 
@@ -88,7 +89,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     /** All exchanges, unknown APIs and tokens of SASL included. */
     public List<RecordedExchange<?, ?>> all() {
         return log.all().stream()
-                .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor))
+                .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor, log))
                 .toList();
     }
 
@@ -111,7 +112,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         int apiKey = registry.codec(request).apiKey();
         return among.stream()
                 .filter(exchange -> exchange.id().apiKey() == apiKey)
-                .map(exchange -> new RecordedExchange<Q, R>(exchange, registry, redactor))
+                .map(exchange -> new RecordedExchange<Q, R>(exchange, registry, redactor, log))
                 .toList();
     }
 

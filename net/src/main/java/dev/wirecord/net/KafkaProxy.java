@@ -1,10 +1,8 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.BrokerAddresses;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
-import dev.wirecord.net.internal.dispatch.ExchangeLog;
-import dev.wirecord.net.internal.dispatch.Responder;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.proxy.ProxiedCluster;
 import dev.wirecord.net.internal.proxy.ProxyConnection;
@@ -25,11 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -58,27 +51,22 @@ public final class KafkaProxy implements ScriptedBroker {
     /** Where another broker can do it, clients get to it before they give up themselves. */
     private static final Duration FIRST_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long a broker may still speak to a client that has no more to say: most likely, nobody listens. */
-    private static final int PARTING_SECONDS = 5;
-
-    private final Rules rules = new Rules();
-    private final ExecutorService threads = Threads.named("kafka-proxy");
+    private final Dispatcher dispatcher = new Dispatcher(CodecRegistry.load(), Threads.named("kafka-proxy"));
     private final @Nullable SSLContext clusterTls;
-    private final ExchangeLog log = new ExchangeLog();
+
     private final Exchanges exchanges;
-    private final ResponseFactory answers;
+
     private final ResponseRewriter relay;
     private final ProxiedCluster cluster;
     private final ProxyPort start;
     private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
     KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
-        CodecRegistry registry = CodecRegistry.load();
+
         this.clusterTls = clusterTls;
-        exchanges = new Exchanges(registry, log);
-        answers = new ResponseFactory(registry, rules);
-        cluster = new ProxiedCluster(listener, this::relay, threads);
-        relay = new ResponseRewriter(registry, answers, new BrokerAddresses(registry, cluster::replace));
+        exchanges = new Exchanges(dispatcher);
+        cluster = new ProxiedCluster(listener, this::relay, dispatcher.threads());
+        relay = new ResponseRewriter(dispatcher, cluster);
         start = cluster.start(brokers);
     }
 
@@ -124,12 +112,12 @@ public final class KafkaProxy implements ScriptedBroker {
      * and damaged ones that a rule or an address asked for.
      */
     public long undecoded() {
-        return relay.undecoded();
+        return dispatcher.undecoded();
     }
 
     @Override
     public Rules rules() {
-        return rules;
+        return dispatcher.rules();
     }
 
     @Override
@@ -140,31 +128,18 @@ public final class KafkaProxy implements ScriptedBroker {
     @Override
     public void close() {
         // Nothing new begins while the ports are closed.
-        threads.shutdown();
+        dispatcher.threads().shutdown();
         cluster.close();
-        threads.shutdownNow();
-        log.close(threads);
+        dispatcher.close();
     }
 
-    private void relay(Transport wire, String address, ProxyPort broker) throws IOException {
-        ClientSocket client = new ClientSocket(wire, address, log);
-        Transport upstream = dial(broker);
+    private void relay(Transport transport, ProxyPort port) throws IOException {
+        ClientSocket client = new ClientSocket(transport, ResponseFactory.LIMITS, dispatcher);
+        Transport broker = dial(port);
         try {
-            Responder responder = new Responder(client, answers, threads);
-            ProxyConnection connection = new ProxyConnection(client, upstream, broker, responder, relay);
-            Future<?> responses = threads.submit(connection::relayResponses);
-            client.read(ResponseFactory.LIMITS, connection::request);
-            // The broker still has to read what came last, such as a Produce request without acks.
-            upstream.endOutput();
-            responses.get(PARTING_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            LOG.log(Level.DEBUG, "a broker still owes answers to " + address + ", which is gone", e);
-            client.close();
-        } catch (ExecutionException | InterruptedException e) {
-            throw new IOException("the connection to a broker ended", e);
+            new ProxyConnection(client, broker, port, dispatcher, relay).serve();
         } finally {
-            upstream.close();
-            client.end();
+            broker.close();
         }
     }
 

@@ -3,9 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
-import dev.wirecord.net.internal.dispatch.ExchangeLog;
-import dev.wirecord.net.internal.dispatch.Responder;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
@@ -13,11 +11,9 @@ import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
-import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
 /**
@@ -35,25 +31,21 @@ import java.util.function.Supplier;
  */
 public final class KafkaServer implements ScriptedBroker {
 
-    private final Rules rules = new Rules();
-    private final ExecutorService threads = Threads.named("kafka-server");
-    private final ExchangeLog log = new ExchangeLog();
+    private final Dispatcher dispatcher;
     private final Exchanges exchanges;
-    private final ResponseFactory answers;
-    private final OfferedVersions offered;
-    private final ReadLimits limits;
-    private final Supplier<ServerAuthenticator> logins;
     private final Acceptor acceptor;
 
     KafkaServer(
             CodecRegistry registry, ListenerConfig listener, ReadLimits limits, Supplier<ServerAuthenticator> logins)
             throws IOException {
-        this.exchanges = new Exchanges(registry, log);
-        this.answers = new ResponseFactory(registry, rules);
-        this.offered = new OfferedVersions(registry, answers, logins.get().apis(), Fallback.NONE);
-        this.limits = limits;
-        this.logins = logins;
-        this.acceptor = Acceptor.start(listener, this::serve, threads);
+        this.dispatcher = new Dispatcher(registry, Threads.named("kafka-server"));
+        this.exchanges = new Exchanges(dispatcher);
+        OfferedVersions offered = new OfferedVersions(dispatcher, logins.get().apis(), Fallback.NONE);
+        this.acceptor = Acceptor.start(
+                listener,
+                client -> new ClientSocket(client, limits, dispatcher)
+                        .serve(new ServerConnection(dispatcher, offered, logins.get(), Fallback.NONE)),
+                dispatcher.threads());
     }
 
     /**
@@ -70,14 +62,6 @@ public final class KafkaServer implements ScriptedBroker {
         return new KafkaServerBuilder();
     }
 
-    private void serve(Transport wire, String address) throws IOException {
-        ClientSocket client = new ClientSocket(wire, address, log);
-        Responder responder = new Responder(client, answers, threads);
-        ServerConnection connection =
-                new ServerConnection(client, answers, offered, logins.get(), Fallback.NONE, responder);
-        client.serve(limits, connection::request);
-    }
-
     @Override
     public String address() {
         return acceptor.address().toString();
@@ -90,13 +74,12 @@ public final class KafkaServer implements ScriptedBroker {
 
     @Override
     public Rules rules() {
-        return rules;
+        return dispatcher.rules();
     }
 
     @Override
     public void close() {
         acceptor.close();
-        threads.shutdownNow();
-        log.close(threads);
+        dispatcher.close();
     }
 }

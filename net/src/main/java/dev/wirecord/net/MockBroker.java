@@ -2,8 +2,9 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.cluster.BrokerPorts;
-import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.transport.Threads;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
@@ -65,7 +66,6 @@ import java.util.stream.IntStream;
  */
 public final class MockBroker implements ScriptedBroker {
 
-    private final Rules rules = new Rules();
     private final ExecutorService threads = Threads.named("mock-broker");
     private final ClusterLock lock = new ClusterLock(threads);
     private final Clock clock = new Clock(lock);
@@ -74,6 +74,7 @@ public final class MockBroker implements ScriptedBroker {
     private final Placement placement;
     private final List<Behaviour> behaviours;
     private final GroupCoordinator groups;
+    private final Rules rules;
     private final BrokerPorts ports;
     private final Exchanges exchanges;
 
@@ -116,18 +117,11 @@ public final class MockBroker implements ScriptedBroker {
         clock.onAdvance(() -> topics.retain(clock.millis()));
         Apis apis = new Apis(lock);
         behaviours.forEach(behaviour -> behaviour.serve(apis));
-        CodecRegistry registry = CodecRegistry.load();
+        Dispatcher dispatcher = new Dispatcher(CodecRegistry.load(), threads);
+        rules = dispatcher.rules();
+        exchanges = new Exchanges(dispatcher);
         ports = new BrokerPorts(
-                registry,
-                options.listener(),
-                options.brokers(),
-                options::newLogin,
-                rules,
-                apis,
-                cluster.id(),
-                lock,
-                threads);
-        exchanges = new Exchanges(registry, ports.exchanges());
+                dispatcher, options.listener(), options.brokers(), options::newLogin, apis, cluster.id(), lock);
         lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
     }
 
@@ -202,13 +196,13 @@ public final class MockBroker implements ScriptedBroker {
 
     /** Stops a broker: its connections break, and others take over what it led and coordinated. */
     public void stopBroker(int broker) {
-        List<ClientSocket> connections = lock.call(() -> {
+        List<Transport> connections = lock.call(() -> {
             requireBroker(broker);
             cluster.stop(broker);
             behaviours.forEach(behaviour -> behaviour.stopped(broker));
             return ports.shut(broker);
         });
-        connections.forEach(ClientSocket::close);
+        connections.forEach(connection -> connection.close());
     }
 
     /** Starts a broker again, at the address that it had. */

@@ -8,6 +8,7 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +27,10 @@ public final class RecordedExchange<Q, R> {
     private final Exchange exchange;
     private final CodecRegistry registry;
     private final Redactor redactor;
+    private final ExchangeLog log;
 
-    RecordedExchange(Exchange exchange, CodecRegistry registry, Redactor redactor) {
+    RecordedExchange(Exchange exchange, CodecRegistry registry, Redactor redactor, ExchangeLog log) {
+        this.log = log;
         this.exchange = exchange;
         this.registry = registry;
         this.redactor = redactor;
@@ -50,6 +53,7 @@ public final class RecordedExchange<Q, R> {
 
     /** How long it took from the request to its answer; empty without an answer. */
     public Optional<Duration> latency() {
+        log.awaitWrite(exchange);
         return exchange.latency();
     }
 
@@ -75,6 +79,7 @@ public final class RecordedExchange<Q, R> {
      */
     @SuppressWarnings("unchecked") // the response has the API key of the request
     public Optional<R> response() {
+        log.awaitWrite(exchange);
         return exchange.isToken()
                 ? Optional.empty()
                 : redactor.answer(exchange)
@@ -84,12 +89,13 @@ public final class RecordedExchange<Q, R> {
 
     /** The errors that the client was told of, those of single partitions and the like included. */
     public Set<KafkaError> errors() {
+        log.awaitWrite(exchange);
         return ErrorCodes.in(registry, exchange);
     }
 
     /** The same exchange with what its records say. */
     public RecordedExchange<Q, R> withRecordValues() {
-        return new RecordedExchange<>(exchange, registry, redactor.withRecordValues());
+        return new RecordedExchange<>(exchange, registry, redactor.withRecordValues(), log);
     }
 
     private Frames frames() {

@@ -13,6 +13,7 @@ import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.JoinGroupRequest;
 import dev.wirecord.kafka.JoinGroupResponse;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.clients.Await;
 import java.util.AbstractMap;
 import java.util.List;
@@ -111,7 +112,6 @@ class MockConcurrencyTest {
         second.send(MockRequests.autoCreate("orders")).get();
         awaitBlocked();
 
-        // Closing a connection waits for its listener, so stopBroker has to release the lock first.
         Concurrently.run(List.<Runnable>of(() -> kafka.stopBroker(1), () -> {
             assertDoesNotThrow(() -> Await.until(
                     "the broker to stop", () -> kafka.topic("orders").leader(0) == -1));
@@ -141,11 +141,13 @@ class MockConcurrencyTest {
         };
     }
 
-    /** Sends a request and waits until the mock has parked it. A connection's requests are handled in order. */
+    /** Sends a request and waits until the mock has parked it. A connection's requests are dispatched in order. */
     private <R> CompletableFuture<R> sendDelayed(KafkaRequest<R> request) throws Exception {
         CompletableFuture<R> response = first.send(request);
         Future<?> unused = first.send(MockRequests.autoCreate("marker"));
-        Await.until("the request to be handled", kafka.topic("marker")::exists);
+        Await.until(
+                "the next request to be read",
+                () -> !kafka.exchanges().of(MetadataRequest.class).isEmpty());
         return response;
     }
 

@@ -233,8 +233,8 @@ class ProxyInTroubleTest {
     @Test
     void aPortLivesOnWhenThereWasNoThreadForAClient() throws Exception {
         List<Integer> tasks = new ArrayList<>();
-        Acceptor acceptor = Acceptor.start(
-                ListenerConfig.LOCAL, (client, from) -> client.out().write(1), task -> {
+        Acceptor acceptor =
+                Acceptor.start(ListenerConfig.LOCAL, client -> client.out().write(1), task -> {
                     tasks.add(tasks.size());
                     if (tasks.size() == 2) {
                         throw new OutOfMemoryError("unable to create native thread");

@@ -1,10 +1,9 @@
 package dev.wirecord.net.internal.cluster;
 
-import dev.wirecord.net.internal.dispatch.ClientSocket;
-import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
 import java.io.IOException;
@@ -23,29 +22,23 @@ final class BrokerPort {
     private final Acceptor acceptor;
 
     // Guarded by the cluster lock, so that the port and the cluster always agree on whether the broker is running.
-    private final Set<ClientSocket> clients = new HashSet<>();
+    private final Set<Transport> clients = new HashSet<>();
     private boolean isOpen;
 
     /** Takes a port, which ends all connections at first. */
-    BrokerPort(ListenerConfig listener, Speaker speaker, ExchangeLog exchanges, Executor threads, ClusterLock lock)
+    BrokerPort(ListenerConfig listener, Acceptor.Session session, Executor threads, ClusterLock lock)
             throws IOException {
         this.lock = lock;
-        acceptor = Acceptor.start(
-                listener, (wire, address) -> serve(new ClientSocket(wire, address, exchanges), speaker), threads);
+        acceptor = Acceptor.start(listener, client -> serve(client, session), threads);
     }
 
-    /** What is said to a client. */
-    interface Speaker {
-        void speak(ClientSocket client) throws IOException;
-    }
-
-    private void serve(ClientSocket client, Speaker speaker) throws IOException {
+    private void serve(Transport client, Acceptor.Session session) throws IOException {
         boolean isAccepted = lock.call(() -> isOpen && clients.add(client));
         if (!isAccepted) {
             return;
         }
         try {
-            speaker.speak(client);
+            session.run(client);
         } finally {
             lock.run(() -> clients.remove(client));
         }
@@ -65,9 +58,9 @@ final class BrokerPort {
     }
 
     /** Rejects new connections and returns the existing ones, for the caller to close after releasing the cluster lock. */
-    List<ClientSocket> shut() {
+    List<Transport> shut() {
         isOpen = false;
-        List<ClientSocket> connected = List.copyOf(clients);
+        List<Transport> connected = List.copyOf(clients);
         clients.clear();
         return connected;
     }

@@ -1,83 +1,60 @@
 package dev.wirecord.net.internal.cluster;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
-import dev.wirecord.net.internal.dispatch.ExchangeLog;
-import dev.wirecord.net.internal.dispatch.Responder;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Node;
-import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The ports of a mock's brokers, which share rules and exchanges. */
 public final class BrokerPorts {
 
-    private final ExecutorService threads;
-    private final ExchangeLog exchanges = new ExchangeLog();
-    private final ResponseFactory answers;
+    private final Dispatcher dispatcher;
     private final List<BrokerPort> ports = new ArrayList<>();
 
     /**
      * Binds a port for each broker. Broker ids start at 1.
-     *
-     * @param threads serves the connections; {@link #close} shuts it down
      */
     public BrokerPorts(
-            CodecRegistry registry,
+            Dispatcher dispatcher,
             ListenerConfig listener,
             int brokers,
             Supplier<ServerAuthenticator> logins,
-            Rules rules,
             Apis apis,
             String clusterId,
-            ClusterLock lock,
-            ExecutorService threads)
+            ClusterLock lock)
             throws IOException {
-        this.threads = threads;
 
-        answers = new ResponseFactory(registry, rules);
+        this.dispatcher = dispatcher;
         try {
             while (ports.size() < brokers) {
-                Fallback fallback = new BrokerFallback(ports.size() + 1, clusterId, apis);
+                Fallback fallback = new BrokerFallback(ports.size() + 1, clusterId, apis, dispatcher);
                 OfferedVersions offered =
-                        new OfferedVersions(registry, answers, logins.get().apis(), fallback);
+                        new OfferedVersions(dispatcher, logins.get().apis(), fallback);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> speak(client, offered, logins.get(), fallback),
-                        exchanges,
-                        threads,
+                        client -> new ClientSocket(client, ReadLimits.DEFAULT, dispatcher)
+                                .serve(new ServerConnection(dispatcher, offered, logins.get(), fallback)),
+                        dispatcher.threads(),
                         lock));
             }
         } catch (IOException e) {
             close();
             throw e;
         }
-    }
-
-    private void speak(ClientSocket client, OfferedVersions offered, ServerAuthenticator login, Fallback fallback)
-            throws IOException {
-        Responder responder = new Responder(client, answers, threads);
-        client.serve(
-                ReadLimits.DEFAULT,
-                new ServerConnection(client, answers, offered, login, fallback, responder)::request);
-    }
-
-    public ExchangeLog exchanges() {
-        return exchanges;
     }
 
     private BrokerPort port(int broker) {
@@ -95,7 +72,7 @@ public final class BrokerPorts {
     }
 
     /** Rejects new connections to a broker and returns the existing ones. The caller holds the cluster lock. */
-    public List<ClientSocket> shut(int broker) {
+    public List<Transport> shut(int broker) {
         return port(broker).shut();
     }
 
@@ -106,7 +83,6 @@ public final class BrokerPorts {
 
     public void close() {
         ports.forEach(BrokerPort::close);
-        threads.shutdownNow();
-        exchanges.close(threads);
+        dispatcher.close();
     }
 }

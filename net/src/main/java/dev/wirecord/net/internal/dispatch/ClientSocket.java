@@ -1,145 +1,156 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Conversation;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
+import java.time.Duration;
 
-/** A client's connection, seen from the side that answers. Any thread may answer; one reads. */
+/** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
 public final class ClientSocket {
+    private static final Logger LOG = System.getLogger(ClientSocket.class.getName());
 
-    /** Many more than any client sends ahead. A client that never reads its answers is not read either. */
-    private static final int MOST_OPEN = 1000;
+    /** A half-close looks like a close, so the wait for responses needs a bound: clients' default request.timeout.ms. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
-    public interface FrameHandler {
-        void handle(ByteBuffer frame) throws IOException;
-    }
+    private static final Duration LINGER = Duration.ofSeconds(1);
+    private static final int MAX_IN_FLIGHT = 1000;
 
-    private final Transport wire;
+    private final Transport transport;
+    private final ReadLimits limits;
+    private final Dispatcher dispatcher;
+    private final ClientSession session;
     private final Conversation conversation;
-    private final ExchangeLog exchanges;
-    private boolean isClosed;
+    private final ResponseQueue queue;
+    private final Responder responder;
+    private final Thread reader = Thread.currentThread();
+    private boolean isReading = true;
 
-    public ClientSocket(Transport wire, String address, ExchangeLog exchanges) {
-        this.wire = wire;
-        this.conversation = new Conversation(address);
-        this.exchanges = exchanges;
+    /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
+    public ClientSocket(Transport transport, ReadLimits limits, Dispatcher dispatcher) throws IOException {
+        transport.handshake();
+        this.transport = transport;
+        this.limits = limits;
+        this.dispatcher = dispatcher;
+        this.session = new ClientSession();
+        this.conversation = new Conversation(transport.peer().toString());
+        this.queue = new ResponseQueue(MAX_IN_FLIGHT);
+        this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
+        responder.adoptCurrentThread();
+        transport.onClose(this::stop);
     }
 
-    /** Reads requests until the client has no more to say, or the connection is closed. */
-    public void read(ReadLimits limits, FrameHandler handler) throws IOException {
-        FrameInput frames = FrameInput.requests(wire.in());
-        while (frames.next(limits)) {
-            ByteBuffer frame = frames.whole();
-            awaitRoom();
-            handler.handle(frame);
-        }
+    /** Handles requests until the connection ends. */
+    public void serve(Handler pipeline) throws IOException {
+        serve(pipeline, () -> {});
     }
 
-    /** Reads requests as {@link #read} does, where nobody else speaks with the client. */
-    public void serve(ReadLimits limits, FrameHandler handler) throws IOException {
+    /**
+     * Handles requests until the connection ends.
+     *
+     * @param onEndOfInput runs if the client closes its side, before the remaining responses are sent
+     */
+    public void serve(Handler pipeline, Runnable onEndOfInput) throws IOException {
         try {
-            read(limits, handler);
+            readRequests(pipeline, onEndOfInput);
+        } catch (SocketException e) {
+            // After a reset no response can be delivered.
+            transport.close();
+            throw e;
         } finally {
-            end();
+            finish();
         }
     }
 
-    /** Notes that nothing more is said on either side. */
-    public void end() {
-        exchanges.end(this);
+    private void readRequests(Handler pipeline, Runnable onEndOfInput) throws IOException {
+        FrameInput frames = FrameInput.requests(transport.in());
+        while (queue.acceptsRequests()) {
+            if (!frames.next(limits)) {
+                onEndOfInput.run();
+                return;
+            }
+            if (!queue.awaitRoom()) {
+                return;
+            }
+            dispatch(frames.whole(), pipeline);
+        }
     }
 
-    /** Waits until there is room for a request. None that came with the last one is handled once the connection is closed. */
-    private synchronized void awaitRoom() throws IOException {
+    private void dispatch(ByteBuffer frame, Handler pipeline) throws IOException {
+        Request request = new Request(
+                conversation.request(frame), session, dispatcher.responses().frames());
+        queue.add(request);
+        dispatcher.log().add(request.exchange());
         try {
-            while (conversation.pending() >= MOST_OPEN && !isClosed) {
-                wait();
-            }
-            if (isClosed) {
-                throw new EOFException("closed by this side");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("closed while answers were due", e);
+            responder.respond(request, pipeline.handle(request));
+        } catch (IOException | RuntimeException | Error e) {
+            responder.respond(request, Response.close().now());
+            throw e;
+        }
+        if (request.isLast()) {
+            queue.rejectRequests();
         }
     }
 
-    /** Takes a frame of the client. */
-    public Exchange request(ByteBuffer frame) {
-        Exchange exchange = conversation.request(frame);
-        exchanges.add(exchange, this);
-        return exchange;
-    }
-
-    /** The request that a broker's frame answers. */
-    public Exchange response(ByteBuffer frame) {
-        return conversation.response(frame);
-    }
-
-    /** Answers a request, once those before it are answered. */
-    public synchronized void answer(Exchange exchange, ByteBuffer answer) throws IOException {
-        // Taken out and written in one go, or another thread's answers could get between.
-        for (ByteBuffer ready : conversation.answer(exchange, answer)) {
-            wire.write(ready);
-        }
-        exchanges.finish(exchange);
-        notifyAll();
-    }
-
-    /** Whether somebody wants to see whole answers. */
-    public boolean isWatched() {
-        return exchanges.hasListeners();
-    }
-
-    /** What writes an answer while it arrives, and returns a copy where it keeps one. */
-    public interface PassingAnswer {
-        Optional<ByteBuffer> writeTo(OutputStream out) throws IOException;
-    }
-
-    /** Passes an answer on while it arrives, once those before it are answered. */
-    public void pass(Exchange exchange, PassingAnswer answer) throws IOException {
-        awaitTurn(exchange);
-        // Nobody else writes meanwhile, as this answer is the next.
-        Optional<ByteBuffer> copy = answer.writeTo(wire.out());
+    private void finish() {
         synchronized (this) {
-            for (ByteBuffer ready : conversation.passed(exchange, copy)) {
-                wire.write(ready);
-            }
-            exchanges.finish(exchange);
+            isReading = false;
             notifyAll();
         }
+        boolean wasEndedByClient = queue.acceptsRequests();
+        if (wasEndedByClient && !queue.awaitEmpty(LINGER)) {
+            // Most likely the client is gone, and a test that awaits its request should not wait for the drain timeout.
+            queue.unsent().forEach(request -> dispatcher.log().markAbandoned(request.exchange()));
+        }
+        closeAfterResponses();
+        queue.unsent().forEach(request -> dispatcher.log().finish(request.exchange()));
     }
 
-    private synchronized void awaitTurn(Exchange exchange) throws IOException {
-        try {
-            while (!conversation.isNext(exchange) && !isClosed) {
-                wait();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("closed while answers were due", e);
+    /** Stops handling requests, waits until the responses that are due have been sent, and closes the connection. */
+    public void closeAfterResponses() {
+        queue.rejectRequests();
+        if (!queue.awaitEmpty(DRAIN_TIMEOUT)) {
+            LOG.log(
+                    Level.INFO,
+                    "Closed the connection from " + transport.peer()
+                            + ": responses were still due after the drain timeout of "
+                            + Deadline.seconds(DRAIN_TIMEOUT));
+        }
+        shutdown();
+    }
+
+    /** Closes the output first: closing a socket with unread input would reset it and discard the last responses. */
+    private void shutdown() {
+        stop();
+        transport.shutdownOutput();
+        if (!Thread.currentThread().equals(reader) && !awaitReader()) {
+            transport.close();
         }
     }
 
-    /** Writes the first half of an answer, as a connection does that breaks. */
-    public void writeHalf(ByteBuffer answer) throws IOException {
-        wire.write(answer.duplicate().limit(answer.position() + answer.remaining() / 2));
+    private synchronized boolean awaitReader() {
+        return Monitors.await(this, () -> !isReading, LINGER.toNanos());
     }
 
-    public void close() {
-        wire.close();
-        endWaiting();
+    private void stop() {
+        queue.close();
+        session.close();
     }
 
-    private synchronized void endWaiting() {
-        isClosed = true;
-        notifyAll();
+    /** Lets the calling thread, which serves only this connection, write the responses that it completes. */
+    public void adoptCurrentThread() {
+        responder.adoptCurrentThread();
+    }
+
+    /** Waits until the response to a request has been written, and returns false if no more responses are sent. */
+    public boolean awaitSent(Request request) {
+        return queue.awaitSent(request);
     }
 }

@@ -2,11 +2,13 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.Monitors;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,14 +22,24 @@ import java.util.function.Consumer;
 public final class ExchangeLog {
     private static final Logger LOG = System.getLogger(ExchangeLog.class.getName());
     private static final int CLOSE_TIMEOUT_SECONDS = 2;
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_EXCHANGES = 1000;
     private static final long MAX_BYTES = 64L << 20;
+
+    private enum State {
+        /** The client is waiting for the response. */
+        DUE,
+        /** The client has closed its side, and probably will not read a response. */
+        ABANDONED,
+        /** The response is being written. */
+        SENDING
+    }
 
     /** The retained exchanges, oldest first, with their sizes in bytes. */
     private final Map<Exchange, Long> history = new LinkedHashMap<>();
 
-    /** The exchanges whose responses are due. A client can have the same address on connections to different ports. */
-    private final Map<Exchange, ClientSocket> open = new LinkedHashMap<>();
+    /** The exchanges that have not been passed to the listeners yet. */
+    private final Map<Exchange, State> open = new LinkedHashMap<>();
 
     private final List<RecordingListener> recordings = new CopyOnWriteArrayList<>();
     private final List<Consumer<Exchange>> listeners = new CopyOnWriteArrayList<>();
@@ -54,10 +66,11 @@ public final class ExchangeLog {
      *
      * @param threads serves the connections, and has been shut down
      */
-    public void close(ExecutorService threads) {
+    void close(ExecutorService threads) {
         try {
             if (!recordings.isEmpty() && !threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                LOG.log(Level.DEBUG, "Closing a recording while a connection is still busy");
+                // A handler ignores its interrupt, so its connection cannot report them.
+                unfinished().forEach(this::finish);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -65,10 +78,10 @@ public final class ExchangeLog {
         recordings.forEach(RecordingListener::close);
     }
 
-    public void add(Exchange exchange, ClientSocket client) {
+    public void add(Exchange exchange) {
         synchronized (this) {
             if (exchange.expectsResponse()) {
-                open.put(exchange, client);
+                open.put(exchange, State.DUE);
             }
             grow(exchange, exchange.frame());
             signal();
@@ -92,15 +105,22 @@ public final class ExchangeLog {
         notifyListeners(exchange);
     }
 
-    /** Finishes the exchanges of a closed connection. */
-    public void end(ClientSocket client) {
-        List<Exchange> unanswered;
-        synchronized (this) {
-            unanswered = open.keySet().stream()
-                    .filter(each -> open.get(each) == client)
-                    .toList();
-        }
-        unanswered.forEach(this::finish);
+    synchronized void markAbandoned(Exchange exchange) {
+        open.replace(exchange, State.DUE, State.ABANDONED);
+        signal();
+    }
+
+    synchronized void markSending(Exchange exchange) {
+        open.replace(exchange, State.SENDING);
+    }
+
+    /** Waits briefly for a write in progress: a client can have its response before the writing thread has noted that. */
+    public synchronized void awaitWrite(Exchange exchange) {
+        Monitors.await(this, () -> open.get(exchange) != State.SENDING, WRITE_TIMEOUT.toNanos());
+    }
+
+    private synchronized List<Exchange> unfinished() {
+        return List.copyOf(open.keySet());
     }
 
     private void notifyListeners(Exchange exchange) {
@@ -142,7 +162,7 @@ public final class ExchangeLog {
     /** Returns the retained exchanges for which no client is waiting, oldest first. */
     public synchronized List<Exchange> finished() {
         return history.keySet().stream()
-                .filter(exchange -> !open.containsKey(exchange))
+                .filter(exchange -> !open.containsKey(exchange) || open.get(exchange) == State.ABANDONED)
                 .toList();
     }
 
@@ -158,17 +178,10 @@ public final class ExchangeLog {
      * @return false on timeout
      */
     public synchronized boolean awaitChange(long seen, long deadline) {
-        try {
-            for (long left = deadline - System.nanoTime(); changes == seen; left = deadline - System.nanoTime()) {
-                if (left <= 0) {
-                    return false;
-                }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
-            }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for clients.", e);
+        boolean hasChanged = Monitors.await(this, () -> changes != seen, deadline - System.nanoTime());
+        if (!hasChanged && Thread.currentThread().isInterrupted()) {
+            throw new IllegalStateException("Interrupted while waiting for clients.", new InterruptedException());
         }
+        return hasChanged;
     }
 }

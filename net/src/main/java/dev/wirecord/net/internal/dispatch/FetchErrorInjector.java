@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * there is no place for their errors, and clients merely log one at the top. They are told first that the session is gone,
  * and the full request that follows gets the error.
  */
-public final class FetchErrorInjector {
+final class FetchErrorInjector {
 
     private int apiKey;
     private @Nullable KafkaError owed;
 
     /** The error that a request gets because the one before it could not carry it. */
-    public Optional<KafkaError> owed(Exchange exchange) {
+    Optional<KafkaError> owed(Exchange exchange) {
         KafkaError error = owed;
         if (error == null || exchange.id().apiKey() != apiKey) {
             return Optional.empty();
@@ -29,7 +29,7 @@ public final class FetchErrorInjector {
     }
 
     /** The error to answer a request with now, so that the client gets to know the given one. */
-    public KafkaError first(Object request, KafkaError error) {
+    KafkaError first(Object request, KafkaError error) {
         if (request instanceof FetchRequest fetch && fetch.sessionEpoch() > 0) {
             return later(ApiKeys.FETCH, error, KafkaError.FETCH_SESSION_ID_NOT_FOUND);
         }

@@ -1,128 +1,122 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.rule.Action;
-import dev.wirecord.net.rule.Decision;
+import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers the requests of one connection in a broker's place. A request that fails is answered with an error, never left open. */
-public final class Responder {
+/** Encodes the responses of one connection, and writes them in request order. Thread-safe. */
+final class Responder {
+    private final Transport transport;
+    private final Conversation conversation;
+    private final ResponseQueue queue;
+    private final Dispatcher dispatcher;
+    private final Runnable shutdown;
 
-    private static final Logger LOG = System.getLogger(Responder.class.getName());
-
-    private final ClientSocket client;
-    private final ResponseFactory answers;
-    private final Executor threads;
-
-    /** The one that reads requests: it may wait until the client has taken an answer. */
-    private final Thread reader = Thread.currentThread();
-
-    /** Answers a client, whose requests are read by the calling thread. */
-    public Responder(ClientSocket client, ResponseFactory answers, Executor threads) {
-        this.client = client;
-        this.answers = answers;
-        this.threads = threads;
-    }
-
-    /** The request's record. */
-    public Object request(Exchange exchange) {
-        return answers.request(exchange);
-    }
-
-    /** What the newest rule says about a request, after the delay that it asks for. */
-    public Decision<Object, Object> decide(Exchange exchange) throws IOException {
-        Iterator<Decision<Object, Object>> decisions = answers.decide(exchange);
-        Decision<Object, Object> decision = decisions.hasNext() ? decisions.next() : Decision.pass();
-        pause(decision.delay());
-        return decision;
-    }
-
-    /** Waits, and with it all that the client sends afterwards. */
-    public static void pause(Duration delay) throws IOException {
-        // To sleep for no time at all hands the core to others, which costs a request more than all the rest.
-        if (delay.isZero()) {
-            return;
-        }
-        try {
-            Thread.sleep(delay.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("closed while a request was delayed", e);
-        }
-    }
-
-    /** Answers as a rule says. */
-    public void answer(Exchange exchange, Action.Answer<Object, Object> action) {
-        answer(exchange, respond(action, answers.request(exchange)));
-    }
-
-    /** What a rule answers, or what went wrong in it. */
-    public static CompletionStage<Object> respond(Action.Answer<Object, Object> action, Object request) {
-        try {
-            return action.answer().apply(request).thenApply(response -> response);
-        } catch (RuntimeException | Error e) { // such as a failed assertion in the rule
-            return CompletableFuture.failedFuture(e);
-        }
-    }
+    /** The connection's own threads. Any other, such as a user's scheduler, must not block on a slow client. */
+    private final List<Thread> ownThreads = new CopyOnWriteArrayList<>();
 
     /**
-     * Answers when the response is there. Whoever completes it, such as a scheduler of the program, does not wait for this
-     * client.
+     * Creates a responder.
+     *
+     * @param shutdown closes the connection without discarding what has been written
      */
-    public void answer(Exchange exchange, CompletionStage<Object> response) {
-        response.thenApply(body -> answers.encode(exchange, body))
-                .whenCompleteAsync((frame, error) -> answer(exchange, frame, error), this::execute);
+    Responder(
+            Transport transport,
+            Conversation conversation,
+            ResponseQueue queue,
+            Dispatcher dispatcher,
+            Runnable shutdown) {
+        this.transport = transport;
+        this.conversation = conversation;
+        this.queue = queue;
+        this.dispatcher = dispatcher;
+        this.shutdown = shutdown;
     }
 
-    private void execute(Runnable task) {
-        if (Thread.currentThread() == reader) {
-            task.run();
-        } else {
-            threads.execute(task);
-        }
+    /** Lets the calling thread write the responses that it completes, which saves a thread switch. */
+    void adoptCurrentThread() {
+        ownThreads.add(Thread.currentThread());
     }
 
-    private void answer(Exchange exchange, ByteBuffer frame, @Nullable Throwable error) {
-        try {
-            if (error == null) {
-                send(exchange, Optional.of(frame));
-            } else {
-                LOG.log(Level.WARNING, "the answer to " + exchange + " failed", error);
-                fail(exchange, KafkaError.UNKNOWN_SERVER_ERROR);
+    /** Sends a response once it is complete and the earlier ones are sent. */
+    void respond(Request request, CompletionStage<Response> stage) {
+        var unused = stage.whenComplete((response, error) -> {
+            try {
+                complete(
+                        request,
+                        error == null ? response : dispatcher.responses().failure(request, error));
+            } catch (RuntimeException | Error e) { // the stage would swallow it
+                transport.abort(e);
             }
-        } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "cannot answer " + exchange, e);
-            client.close();
+        });
+    }
+
+    private void complete(Request request, Response response) {
+        Response queued;
+        if (!request.exchange().expectsResponse()) {
+            queued = response instanceof Response.Close ? response : Response.none();
+        } else {
+            // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
+            queued = queue.hasRoomForResponse() ? encode(request, response) : response;
+        }
+        if (!queue.complete(request, queued)) {
+            return;
+        }
+        if (ownThreads.contains(Thread.currentThread())) {
+            sendReady();
+        } else {
+            dispatcher.threads().execute(this::sendReady);
         }
     }
 
-    /** Answers with an error. */
-    public void fail(Exchange exchange, KafkaError error) throws IOException {
-        send(exchange, answers.fail(exchange, error));
+    private Response encode(Request request, Response response) {
+        ResponseFactory responses = dispatcher.responses();
+        try {
+            return responses.encode(request, response);
+        } catch (RuntimeException e) {
+            return responses.encode(request, responses.failure(request, e));
+        }
     }
 
-    /** The same response with an error in it. */
-    public Object mark(Exchange exchange, Object response, KafkaError error) {
-        return answers.mark(exchange, response, error);
+    private void sendReady() {
+        for (ResponseQueue.Ready ready = queue.next(); ready != null; ready = queue.next()) {
+            Request request = ready.request();
+            try {
+                Response response = encode(request, ready.response());
+                write(request.exchange(), response);
+                if (response instanceof Response.Close || request.isLast()) {
+                    shutdown.run();
+                }
+            } catch (IOException | RuntimeException | Error e) {
+                transport.abort(e);
+            } finally {
+                dispatcher.log().finish(request.exchange());
+                queue.remove(ready);
+            }
+        }
     }
 
-    /** A client that cannot be told of an error loses the connection; one that wants no answer gets none. */
-    private void send(Exchange exchange, Optional<ByteBuffer> frame) throws IOException {
-        if (frame.isEmpty()) {
-            client.close();
-        } else if (exchange.expectsResponse()) {
-            client.answer(exchange, frame.get());
+    /** Writes a response, and only then adds it to the exchange, which must not show one that was not sent. */
+    private void write(Exchange exchange, Response response) throws IOException {
+        if (response instanceof Response.Frame frame) {
+            if (exchange.id().apiKey() == ApiKeys.SASL_HANDSHAKE) {
+                // The response decides whether the client's next frame, which can arrive at once, is a raw token.
+                conversation.response(frame.bytes());
+            }
+            dispatcher.log().markSending(exchange);
+            transport.write(frame.bytes());
+            conversation.passed(exchange, Optional.of(frame.bytes()));
+        } else if (response instanceof Response.Streamed streamed) {
+            dispatcher.log().markSending(exchange);
+            conversation.passed(exchange, streamed.writeTo(transport.out()));
+        } else if (response instanceof Response.Close close && close.fragment() != null) {
+            transport.write(close.fragment());
         }
     }
 }

@@ -1,111 +1,110 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.ErrorResponses;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
-import dev.wirecord.net.rule.Decision;
-import dev.wirecord.net.rule.Rules;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.ApiVersionsResponseBuilder;
+import dev.wirecord.net.internal.Catalog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Reads requests, asks the rules about them, and makes the frames of answers. */
+/** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
 public final class ResponseFactory {
-
-    /** Brokers refuse larger requests on their own; how large an answer may be is for the client to say. */
+    /** Generous, because requests are limited when they are read, and clients choose the size of their responses. */
     public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
     private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
 
-    private final CodecRegistry registry;
-    private final Rules rules;
     private final Frames frames;
     private final ErrorResponses errors;
 
-    public ResponseFactory(CodecRegistry registry, Rules rules) {
-        this.registry = registry;
-        this.rules = rules;
+    ResponseFactory(CodecRegistry registry) {
         this.frames = new Frames(registry, ReadProfile.KAFKA, LIMITS);
         this.errors = new ErrorResponses(registry);
     }
 
-    public Frames frames() {
+    Frames frames() {
         return frames;
     }
 
-    /** The request's record. */
-    public Object request(Exchange exchange) {
-        return exchange.request(frames).body();
+    /** Encodes one of Kafka's own response records, whatever the registry contains. */
+    public static Response builtIn(Request request, Object body) {
+        return encode(Catalog.FRAMES, request, header(request), body);
     }
 
-    /** What the rules say about a request, the newest first. One that no rule is for is not decoded. */
-    public Iterator<Decision<Object, Object>> decide(Exchange exchange) {
-        boolean isConcerned =
-                !exchange.isToken() && apis().contains(exchange.id().apiKey());
-        return isConcerned ? rules.decide(request(exchange)) : Collections.emptyIterator();
+    /** Encodes a {@link Response.Body}, and returns any other response as it is. */
+    Response encode(Request request, Response response) {
+        return response instanceof Response.Body record ? encode(request, header(request), record.body()) : response;
     }
 
-    /** The keys of the APIs with rules: asked again for each request, as rules come and go. */
-    public Set<Integer> apis() {
-        return apis(registry, rules.types());
+    Response encode(Request request, ResponseHeader header, Object body) {
+        return encode(frames, request, header, body);
     }
 
-    /** The keys of the APIs that requests are of. */
-    public static Set<Integer> apis(CodecRegistry registry, Set<Class<?>> requests) {
-        return requests.isEmpty()
-                ? Set.of()
-                : requests.stream()
-                        .map(registry::codec)
-                        .map(MessageCodec::apiKey)
-                        .collect(Collectors.toSet());
+    private static Response encode(Frames frames, Request request, ResponseHeader header, Object body) {
+        int version = request.id().apiVersion();
+        // A client that was told that its version is unsupported can only rely on v0 (KIP-511).
+        if (body instanceof ApiVersionsResponse offer && offer.errorCode() == KafkaError.UNSUPPORTED_VERSION.code()) {
+            version = 0;
+            body = new ApiVersionsResponseBuilder()
+                    .errorCode(offer.errorCode())
+                    .apiKeys(offer.apiKeys())
+                    .build();
+        }
+        return new Response.Frame(
+                ByteBuffer.wrap(frames.encodeResponse(request.id().apiKey(), version, header, body)));
     }
 
-    /** The frame of a response, in the version of the request. */
-    public ByteBuffer encode(Exchange exchange, Object response) {
-        return encode(
-                exchange,
-                exchange.id().apiVersion(),
-                new ResponseHeader(exchange.id().correlationId()),
-                response);
+    private static ResponseHeader header(Request request) {
+        return new ResponseHeader(request.id().correlationId());
     }
 
-    /** The frame of a response. */
-    public ByteBuffer encode(Exchange exchange, int version, ResponseHeader header, Object response) {
-        return ByteBuffer.wrap(frames.encodeResponse(exchange.id().apiKey(), version, header, response));
-    }
-
-    /** The response that tells a client of an error, or nothing where none can carry it. */
-    public Optional<Object> error(Exchange exchange, Object request, KafkaError error) {
+    /** Creates an error response, or closes the connection if no response can carry the error. */
+    public Response error(Request request, KafkaError error) {
+        if (request.id().apiKey() == ApiKeys.API_VERSIONS) {
+            return builtIn(
+                    request,
+                    new ApiVersionsResponseBuilder().errorCode(error.code()).build());
+        }
         try {
-            return errors.create(request, exchange.id().apiVersion(), error);
-        } catch (InvalidValueException e) {
+            return errors.create(request.decodeAgain(), request.id().apiVersion(), error)
+                    .<Response>map(Response.Body::new)
+                    .orElse(Response.close());
+        } catch (KafkaCodecException e) {
             LOG.log(
                     Level.WARNING,
-                    "cannot respond to " + exchange + " with " + error + ", so its connection is closed",
+                    "Cannot respond to " + request + " with " + error + ", so its connection is closed",
                     e);
-            return Optional.empty();
+            return Response.close();
         }
     }
 
-    /** The frame of such a response. */
-    public Optional<ByteBuffer> fail(Exchange exchange, KafkaError error) {
-        return error(exchange, request(exchange), error).map(response -> encode(exchange, response));
+    /** Logs the failure of a handler, and creates the response for it. */
+    Response failure(Request request, Throwable cause) {
+        LOG.log(Level.WARNING, "Failed to handle " + request, cause);
+        return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
     }
 
-    /** The same response with an error in it, where it has a place for one. */
-    public Object mark(Exchange exchange, Object response, KafkaError error) {
-        return errors.mark(response, exchange.id().apiVersion(), error).orElse(response);
+    /** Puts an error into an existing response, or closes the connection if it has no place for one. */
+    Response mark(Request request, Response response, KafkaError error) {
+        Object body;
+        if (response instanceof Response.Body record) {
+            body = record.body();
+        } else if (response instanceof Response.Frame frame) {
+            body = request.exchange().response(frames, frame.bytes()).body();
+        } else {
+            return response;
+        }
+        return errors.mark(body, request.id().apiVersion(), error)
+                .<Response>map(Response.Body::new)
+                .orElse(error == KafkaError.NONE ? response : Response.close());
     }
 }

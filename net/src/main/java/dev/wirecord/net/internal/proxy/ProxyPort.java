@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProxyPort {
     /** Serves one client until its connection ends. */
     public interface Session {
-        void run(Transport client, String address, ProxyPort port) throws IOException;
+        void run(Transport client, ProxyPort port) throws IOException;
     }
 
     private final ListenerConfig listener;
@@ -39,8 +39,8 @@ public final class ProxyPort {
         this.endpoint = first.address();
     }
 
-    private void run(Transport client, String from) throws IOException {
-        session.run(client, from, this);
+    private void run(Transport client) throws IOException {
+        session.run(client, this);
     }
 
     /** Returns the address that is advertised to clients. */

@@ -1,44 +1,47 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.Exchange;
-import dev.wirecord.frame.ResponseHeader;
-import dev.wirecord.kafka.SaslAuthenticateRequest;
-import dev.wirecord.kafka.SaslHandshakeRequest;
-import dev.wirecord.net.internal.Catalog;
-import java.nio.ByteBuffer;
-import java.util.Optional;
+import dev.wirecord.net.internal.dispatch.Request;
+import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.dispatch.RuleChain;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
-/** What a server answers to one client without a rule: which versions it has, and whether the client may log in. */
-final class BuiltIns {
-
+/** The terminal of a server's pipeline: ApiVersions, SASL, and the APIs of its {@link Fallback}. */
+final class BuiltIns implements RuleChain.Terminal {
     private final OfferedVersions offered;
-    private final ServerAuthenticator login;
+    private final ServerAuthenticator authenticator;
+    private final Fallback fallback;
+    private CompletableFuture<?> previous = CompletableFuture.completedFuture(Response.none());
 
-    BuiltIns(OfferedVersions offered, ServerAuthenticator login) {
+    BuiltIns(OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
         this.offered = offered;
-        this.login = login;
+        this.authenticator = authenticator;
+        this.fallback = fallback;
     }
 
-    /** The frame of an answer; nothing for what only rules answer. */
-    Optional<ByteBuffer> answer(Exchange exchange) {
-        int apiKey = exchange.id().apiKey();
+    @Override
+    public boolean serves(int apiKey) {
+        return authenticator.apis().contains(apiKey) || fallback.serves(apiKey);
+    }
+
+    @Override
+    public CompletionStage<Response> handle(Request request) throws IOException {
+        int apiKey = request.id().apiKey();
         if (apiKey == ApiKeys.API_VERSIONS) {
-            int version = OfferedVersions.answerVersion(exchange.id());
-            return Optional.of(encode(exchange, version, offered.response(exchange)));
+            return ResponseFactory.builtIn(request, offered.response(request.exchange()))
+                    .now();
         }
-        if (!login.isRequired() || (apiKey != ApiKeys.SASL_HANDSHAKE && apiKey != ApiKeys.SASL_AUTHENTICATE)) {
-            return Optional.empty();
+        if (request.exchange().isToken() || authenticator.apis().contains(apiKey)) {
+            return authenticator.authenticate(request).now();
         }
-        Object request = exchange.request(Catalog.FRAMES).body();
-        Object response = request instanceof SaslHandshakeRequest handshake
-                ? login.begin(handshake, exchange.id().apiVersion())
-                : login.proceed((SaslAuthenticateRequest) request);
-        return Optional.of(encode(exchange, exchange.id().apiVersion(), response));
-    }
-
-    private static ByteBuffer encode(Exchange exchange, int version, Object response) {
-        ResponseHeader header = new ResponseHeader(exchange.id().correlationId());
-        return ByteBuffer.wrap(Catalog.FRAMES.encodeResponse(exchange.id().apiKey(), version, header, response));
+        // A broker handles one request of a connection at a time: a Fetch never sees a Produce that came after it.
+        request.session().await(previous);
+        CompletionStage<Response> response = fallback.handle(request);
+        // Not the response itself, which an idle connection would keep in memory.
+        previous = response.thenRun(() -> {}).toCompletableFuture();
+        return response;
     }
 }

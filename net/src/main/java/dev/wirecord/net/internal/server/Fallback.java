@@ -2,48 +2,37 @@ package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.frame.RequestFrame;
+import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.schema.Versions;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 
-/** What a server does with the requests that no rule answers. */
-public interface Fallback {
-
-    /** Nothing. */
-    Fallback NONE = new Fallback() {
-
-        @Override
-        public Set<Class<?>> types() {
-            return Set.of();
-        }
-
-        @Override
-        public Map<String, Integer> features() {
-            return Map.of();
-        }
-
-        @Override
-        public KafkaError check(Exchange exchange) {
-            return KafkaError.NONE;
-        }
-
-        @Override
-        public Optional<CompletionStage<Object>> answer(Exchange exchange, RequestFrame<?> request) {
-            return Optional.empty();
-        }
+/** Handles the requests to which no rule responds, other than ApiVersions and SASL. */
+public interface Fallback extends RuleChain.Terminal {
+    /** Serves no API. */
+    Fallback NONE = request -> {
+        // A malformed request closes the connection.
+        String type = request.decode().body().getClass().getSimpleName();
+        return CompletableFuture.failedFuture(new IllegalStateException("No rule responds to this " + type));
     };
 
-    /** The records of the requests that it answers; always the same ones. */
-    Set<Class<?>> types();
+    /** Returns the versions that it serves, by API key. They never change. */
+    default Map<Integer, Versions> versions() {
+        return Map.of();
+    }
 
-    /** The features of a cluster that clients are told of, with their levels (KIP-584). */
-    Map<String, Integer> features();
+    @Override
+    default boolean serves(int apiKey) {
+        return versions().containsKey(apiKey);
+    }
 
-    /** What it has against an ApiVersions request, with which clients begin, or NONE. */
-    KafkaError check(Exchange exchange);
+    /** Returns the cluster's finalized features with their levels (KIP-584). */
+    default Map<String, Integer> features() {
+        return Map.of();
+    }
 
-    /** Its answer; empty when it has none. */
-    Optional<CompletionStage<Object>> answer(Exchange exchange, RequestFrame<?> request);
+    /** Validates an ApiVersions request, and returns the error or NONE. */
+    default KafkaError check(Exchange exchange) {
+        return KafkaError.NONE;
+    }
 }

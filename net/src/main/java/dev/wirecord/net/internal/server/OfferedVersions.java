@@ -2,7 +2,6 @@ package dev.wirecord.net.internal.server;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
@@ -13,14 +12,12 @@ import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
-import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * What a server says that it serves: the APIs with rules or other answers, in all versions that the registry knows, and its
@@ -29,7 +26,7 @@ import java.util.stream.Collectors;
 public final class OfferedVersions {
 
     private final CodecRegistry registry;
-    private final ResponseFactory answers;
+    private final Dispatcher dispatcher;
     private final Set<Integer> builtIn;
     private final Map<Integer, Versions> others;
     private final Fallback fallback;
@@ -39,23 +36,18 @@ public final class OfferedVersions {
      *
      * @param builtIn the keys of the APIs that it answers without a rule
      */
-    public OfferedVersions(CodecRegistry registry, ResponseFactory answers, Set<Integer> builtIn, Fallback fallback) {
-        this.registry = registry;
-        this.answers = answers;
+    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback) {
+        this.registry = dispatcher.registry();
+        this.dispatcher = dispatcher;
         this.builtIn = builtIn;
-        this.others = fallback.types().stream()
-                .map(registry::codec)
-                .collect(Collectors.toMap(MessageCodec::apiKey, codec -> stable(codec.schema())));
+        this.others = fallback.versions();
         this.fallback = fallback;
     }
 
     /** Whether a request is of an API with rules or other answers, and of a version that the registry knows. */
     public boolean contains(RequestId id) {
         Versions served = others.get(id.apiKey());
-        return served == null
-                ? answers.apis().contains(id.apiKey())
-                        && versions(registry, id.apiKey()).contains(id.apiVersion())
-                : served.contains(id.apiVersion());
+        return served == null ? dispatcher.hasRules(id) : served.contains(id.apiVersion());
     }
 
     /** The answer to an ApiVersions request. */
@@ -76,11 +68,6 @@ public final class OfferedVersions {
                 .build();
     }
 
-    /** The version in which such an answer travels: 0 for one that is not known (KIP-511). */
-    static int answerVersion(RequestId id) {
-        return isKnown(id) ? id.apiVersion() : 0;
-    }
-
     private static boolean isKnown(RequestId id) {
         return versions(Catalog.REGISTRY, ApiKeys.API_VERSIONS).contains(id.apiVersion());
     }
@@ -88,7 +75,7 @@ public final class OfferedVersions {
     private List<ApiVersion> apis() {
         Map<Integer, Versions> served = new TreeMap<>();
         builtIn.forEach(apiKey -> served.put(apiKey, versions(Catalog.REGISTRY, apiKey)));
-        answers.apis().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
+        dispatcher.apisWithRules().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
         served.putAll(others);
         return served.entrySet().stream()
                 .map(api -> offer(api.getKey(), api.getValue()))
@@ -104,12 +91,6 @@ public final class OfferedVersions {
                 .minVersion((short) lowest)
                 .maxVersion((short) versions.highest())
                 .build();
-    }
-
-    /** The versions of an API without one that may still change, which brokers do not offer either. */
-    private static Versions stable(MessageSchema request) {
-        Versions all = request.versions();
-        return request.latestVersionUnstable() ? Versions.range(all.lowest(), all.highest() - 1) : all;
     }
 
     private static Versions versions(CodecRegistry registry, int apiKey) {

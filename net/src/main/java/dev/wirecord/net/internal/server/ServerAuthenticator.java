@@ -9,7 +9,13 @@ import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.kafka.SaslHandshakeResponseBuilder;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.dispatch.Request;
+import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.sasl.SaslUsers;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;
@@ -20,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether one client is logged in. It may log in again, and has to when its session ends (KIP-368). */
 public final class ServerAuthenticator {
 
+    private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
     private static final Set<Integer> BEFORE_LOGIN =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
@@ -43,18 +50,38 @@ public final class ServerAuthenticator {
         this.session = session;
     }
 
-    boolean isRequired() {
-        return users != null;
-    }
-
     /** The keys of the APIs that are answered without a rule. */
     public Set<Integer> apis() {
         return users == null ? Set.of(ApiKeys.API_VERSIONS) : BEFORE_LOGIN;
     }
 
-    /** Whether the last attempt failed, after which a broker closes the connection. */
-    boolean isRefused() {
-        return isRefused;
+    /** Handles a SaslHandshake request, a SaslAuthenticate request or a raw token. A failure closes the connection. */
+    Response authenticate(Request request) {
+        Response response = respond(request);
+        if (isRefused) {
+            LOG.log(
+                    Level.INFO,
+                    "Authentication failed for " + request.exchange().client());
+            request.markLast();
+        }
+        return response;
+    }
+
+    private Response respond(Request request) {
+        if (request.exchange().isToken()) {
+            try {
+                return new Response.Frame(token(request.exchange().frame()));
+            } catch (SaslException e) {
+                // A raw token has no error code, so brokers close the connection without a response.
+                return Response.close();
+            }
+        }
+        Object body = request.exchange().request(Catalog.FRAMES).body();
+        return ResponseFactory.builtIn(
+                request,
+                body instanceof SaslHandshakeRequest handshake
+                        ? begin(handshake, request.id().apiVersion())
+                        : proceed((SaslAuthenticateRequest) body));
     }
 
     /** Whether the client may say this now. */
@@ -75,7 +102,7 @@ public final class ServerAuthenticator {
     }
 
     /** Starts authentication: with raw tokens after SaslHandshake v0, with SaslAuthenticate after later versions. */
-    public SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
+    private SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
         SaslUsers known = requireUsers();
         KafkaError error = KafkaError.NONE;
         try {
@@ -92,7 +119,7 @@ public final class ServerAuthenticator {
     }
 
     /** The client sends a token. */
-    SaslAuthenticateResponse proceed(SaslAuthenticateRequest request) {
+    private SaslAuthenticateResponse proceed(SaslAuthenticateRequest request) {
         SaslAuthenticateResponseBuilder response = new SaslAuthenticateResponseBuilder();
         try {
             return response.authBytes(ByteBuffer.wrap(evaluate(request.authBytes())))
@@ -110,7 +137,7 @@ public final class ServerAuthenticator {
      * @param frame the token with its size prefix
      * @throws SaslException when the login failed, which can only be told by closing the connection
      */
-    ByteBuffer token(ByteBuffer frame) throws SaslException {
+    private ByteBuffer token(ByteBuffer frame) throws SaslException {
         byte[] answer = evaluate(frame.position(frame.position() + Integer.BYTES));
         return ByteBuffer.allocate(Integer.BYTES + answer.length)
                 .putInt(answer.length)

@@ -1,6 +1,5 @@
 package dev.wirecord.net.internal.transport;
 
-import dev.wirecord.error.KafkaCodecException;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,25 +17,19 @@ public final class Acceptor {
 
     private static final Logger LOG = System.getLogger(Acceptor.class.getName());
 
-    private static final int PARTING_MS = 1000;
+    private static final int CLOSE_TIMEOUT_MS = 1000;
     private static final int PAUSE_MS = 200;
 
-    /** What is done with a connection, for as long as it lasts. */
+    /** Serves one client until its connection ends. */
     public interface Session {
-
-        /**
-         * Speaks with a client.
-         *
-         * @param address where it comes from
-         */
-        void run(Transport client, String address) throws IOException;
+        void run(Transport client) throws IOException;
     }
 
     private final ServerSocket server;
     private final ListenerConfig listener;
     private final Session session;
     private final Executor threads;
-    private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+    private final Set<Transport> clients = ConcurrentHashMap.newKeySet();
     private final CountDownLatch end = new CountDownLatch(1);
 
     private Acceptor(ServerSocket server, ListenerConfig listener, Session session, Executor threads) {
@@ -97,17 +90,22 @@ public final class Acceptor {
         end.countDown();
     }
 
-    private void begin(Socket client) {
-        boolean hasBegun = false;
+    private void begin(Socket socket) {
+        Transport client;
+        try {
+            client = listener.take(socket);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            Transport.close(socket);
+            report(e);
+            return;
+        }
         clients.add(client);
         try {
             threads.execute(() -> run(client));
-            hasBegun = true;
-        } finally {
-            if (!hasBegun) {
-                clients.remove(client);
-                Transport.close(client);
-            }
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            clients.remove(client);
+            client.close();
+            throw e;
         }
     }
 
@@ -129,46 +127,15 @@ public final class Acceptor {
         }
     }
 
-    private void run(Socket client) {
-        String address = new Endpoint(client.getInetAddress().getHostAddress(), client.getPort()).toString();
+    private void run(Transport client) {
         try {
-            session.run(listener.take(client), address);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "closed before the connection from " + address + " began", e);
-        } catch (KafkaCodecException e) {
-            LOG.log(Level.WARNING, "closed the connection from " + address + ": " + e.getMessage());
-        } catch (IOException e) {
-            if (ProtocolDetector.isReason(e)) {
-                LOG.log(Level.WARNING, "closed the connection from " + address + ": " + e.getMessage());
-            } else {
-                LOG.log(Level.DEBUG, "the connection from " + address + " ended", e);
-            }
-        } catch (RuntimeException e) {
-            // Other connections go on.
-            LOG.log(Level.WARNING, "closed the connection from " + address, e);
+            session.run(client);
+        } catch (IOException | RuntimeException | Error e) {
+            client.logFailure(e);
         } finally {
-            part(client);
+            client.closeGracefully();
             clients.remove(client);
         }
-    }
-
-    /**
-     * Closes a connection so that the client can read what was said last, such as why TLS failed. With bytes of the client
-     * still unread, the system would drop that.
-     */
-    private static void part(Socket client) {
-        try {
-            client.shutdownOutput();
-            client.setSoTimeout(PARTING_MS);
-            long end = System.nanoTime() + PARTING_MS * 1_000_000L;
-            byte[] unread = new byte[1 << 13];
-            while (client.getInputStream().read(unread) >= 0 && System.nanoTime() < end) {
-                // What comes now is too late.
-            }
-        } catch (IOException e) {
-            LOG.log(Level.TRACE, "the client was gone first", e);
-        }
-        Transport.close(client);
     }
 
     /** Breaks all connections. When this returns, new ones are refused. */
@@ -176,12 +143,12 @@ public final class Acceptor {
         Transport.close(server);
         try {
             // The system keeps the port open for as long as a thread waits there.
-            if (!end.await(PARTING_MS, TimeUnit.MILLISECONDS)) {
+            if (!end.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 LOG.log(Level.DEBUG, "a port is still open");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        clients.forEach(Transport::close);
+        clients.forEach(client -> client.close());
     }
 }

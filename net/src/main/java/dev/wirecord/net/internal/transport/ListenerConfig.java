@@ -61,7 +61,7 @@ public record ListenerConfig(
                 advertisedHost == null ? host : advertisedHost, advertisedPort == 0 ? port : advertisedPort);
     }
 
-    /** Takes a connection that was accepted. The handshake of TLS begins with the first read. */
+    /** Wraps an accepted socket, without blocking: the TLS handshake comes later. */
     Transport take(Socket client) throws IOException {
         client.setTcpNoDelay(true);
         client.setSoTimeout((int) Math.min(idleTimeout.toMillis(), Integer.MAX_VALUE));

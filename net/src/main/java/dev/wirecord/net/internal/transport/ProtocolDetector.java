@@ -43,7 +43,7 @@ public final class ProtocolDetector {
     }
 
     /** Whether a connection ended because its sides do not understand each other, and not because one of them was gone. */
-    public static boolean isReason(Exception e) {
+    public static boolean isReason(Throwable e) {
         return e instanceof ProtocolException || (e instanceof SSLException && !(e.getCause() instanceof IOException));
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.transport;
 
+import dev.wirecord.error.KafkaCodecException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,20 +9,36 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLSocket;
 
-/** The bytes of one connection, with TLS around them or without. One thread reads, and one at a time writes. */
+/** The byte streams of one connection, with or without TLS. One thread reads, one at a time writes, and any may close. */
 public final class Transport {
-
     private static final Logger LOG = System.getLogger(Transport.class.getName());
+    private static final int LINGER_MS = 1000;
 
     private final Socket socket;
-
     /** The socket itself, or TLS around it. */
     private final Socket inner;
+
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     Transport(Socket socket, Socket inner) {
         this.socket = socket;
         this.inner = inner;
+    }
+
+    /** Returns the IP address and port of the other side. */
+    public Endpoint peer() {
+        return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getPort());
+    }
+
+    /** Runs the TLS handshake of an accepted connection, if it uses TLS. */
+    public void handshake() throws IOException {
+        if (inner instanceof SSLSocket tls) {
+            tls.startHandshake();
+        }
     }
 
     public InputStream in() throws IOException {
@@ -36,21 +53,71 @@ public final class Transport {
         out().write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
     }
 
-    /** Says that nothing more will be written. The other side may still answer. */
-    public void endOutput() throws IOException {
-        inner.shutdownOutput();
+    /** Half-closes the connection, with a close_notify if it uses TLS. Only the thread that writes may call this. */
+    public void endOutput() {
+        close(inner::shutdownOutput);
     }
 
-    /** Ends reading and writing at once. TLS says no goodbye, as it would wait for a thread that is stuck in a write. */
+    /** Half-closes the TCP connection, which never blocks. */
+    public void shutdownOutput() {
+        if (!socket.isOutputShutdown() && !socket.isClosed()) {
+            close(socket::shutdownOutput);
+        }
+    }
+
+    /** Registers an action that wakes threads when the connection is closed. It must neither block nor throw. */
+    public void onClose(Runnable action) {
+        var unused = closed.thenRun(action);
+    }
+
+    void logFailure(Throwable cause) {
+        logFailure("Closed the connection from " + peer(), cause);
+    }
+
+    /** Logs why a connection ends: as a warning, unless one side has simply gone away. */
+    public static void logFailure(String message, Throwable cause) {
+        if (cause instanceof KafkaCodecException || ProtocolDetector.isReason(cause)) {
+            LOG.log(Level.WARNING, message + ": " + cause.getMessage());
+        } else {
+            boolean isRoutine = cause instanceof IOException || cause instanceof RejectedExecutionException;
+            LOG.log(isRoutine ? Level.DEBUG : Level.WARNING, message, cause);
+        }
+    }
+
+    /** Closes a client's connection at once, and logs why. */
+    public void abort(Throwable cause) {
+        close();
+        logFailure(cause);
+    }
+
+    /** Discards input for a moment before closing, because a reset would drop what was written last, such as a TLS alert. */
+    void closeGracefully() {
+        try {
+            shutdownOutput();
+            socket.setSoTimeout(LINGER_MS);
+            long start = System.nanoTime();
+            byte[] discarded = new byte[1 << 12];
+            while (socket.getInputStream().read(discarded) >= 0 && System.nanoTime() - start < LINGER_MS * 1_000_000L) {
+                // These requests come too late.
+            }
+        } catch (IOException e) {
+            LOG.log(Level.TRACE, "The peer did not close its side in order", e);
+        } finally {
+            close();
+        }
+    }
+
+    /** Closes the connection at once. TLS sends no close_notify, which would wait for a thread that is stuck in a write. */
     public void close() {
         close(socket);
+        closed.complete(true);
     }
 
     public static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "cannot close", e);
+            LOG.log(Level.DEBUG, "Failed to close", e);
         }
     }
 }

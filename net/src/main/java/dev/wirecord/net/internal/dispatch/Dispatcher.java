@@ -1,0 +1,96 @@
+package dev.wirecord.net.internal.dispatch;
+
+import dev.wirecord.codec.Api;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.rule.Rules;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What all connections of one server, proxy or mock share. Thread-safe. */
+public final class Dispatcher {
+    private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
+
+    private final CodecRegistry registry;
+    private final ExecutorService threads;
+    private final ResponseFactory responses;
+    private final Rules rules = new Rules();
+    private final ExchangeLog log = new ExchangeLog();
+    private final AtomicLong undecoded = new AtomicLong();
+
+    /**
+     * Creates a dispatcher without rules.
+     *
+     * @param threads serves the connections; {@link #close} shuts it down
+     */
+    public Dispatcher(CodecRegistry registry, ExecutorService threads) {
+        this.registry = registry;
+        this.threads = threads;
+        this.responses = new ResponseFactory(registry);
+    }
+
+    public CodecRegistry registry() {
+        return registry;
+    }
+
+    public ExecutorService threads() {
+        return threads;
+    }
+
+    public ResponseFactory responses() {
+        return responses;
+    }
+
+    public Rules rules() {
+        return rules;
+    }
+
+    public ExchangeLog log() {
+        return log;
+    }
+
+    /** Returns whether the registry has the request's API in that version. */
+    public boolean knows(RequestId id) {
+        return registry.api(id.apiKey())
+                .flatMap(Api::request)
+                .filter(request -> request.versions().contains(id.apiVersion()))
+                .isPresent();
+    }
+
+    /** Returns whether a request is known and there is a rule for its type. */
+    public boolean hasRules(RequestId id) {
+        Set<Class<?>> types = rules.types();
+        return !types.isEmpty()
+                && knows(id)
+                && types.contains(registry.request(id.apiKey()).recordType());
+    }
+
+    /** Returns the keys of the APIs that have rules at the moment. */
+    public Set<Integer> apisWithRules() {
+        return rules.types().stream().map(type -> registry.codec(type).apiKey()).collect(Collectors.toSet());
+    }
+
+    /** Counts an exchange whose request or response cannot be decoded, once. */
+    public void countUndecoded(Request request, @Nullable KafkaCodecException reason) {
+        if (request.markUndecodable()) {
+            undecoded.incrementAndGet();
+            LOG.log(Level.DEBUG, () -> "Cannot decode " + request + " or its response", reason);
+        }
+    }
+
+    public long undecoded() {
+        return undecoded.get();
+    }
+
+    /** Interrupts the handlers that are still running, and closes the recordings. */
+    public void close() {
+        threads.shutdownNow();
+        log.close(threads);
+    }
+}

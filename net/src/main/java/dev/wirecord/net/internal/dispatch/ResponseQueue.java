@@ -1,0 +1,156 @@
+package dev.wirecord.net.internal.dispatch;
+
+import dev.wirecord.net.internal.Monitors;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The in-flight requests of one connection, in the order in which their responses must be sent. It elects one thread at a time
+ * as the sender, and applies back pressure. Thread-safe; no I/O and no user code runs under its monitor.
+ */
+final class ResponseQueue {
+    private static final long MAX_REQUEST_BYTES = 64L << 20;
+    private static final long MAX_RESPONSE_BYTES = 4L << 20;
+
+    /** A response whose turn has come. */
+    record Ready(Request request, Response response) {}
+
+    private final int maxInFlight;
+
+    /** Requests with acks=0 are not in here, because no later response waits for them. */
+    private final Map<Request, Optional<Response>> due = new LinkedHashMap<>();
+
+    private int inFlight;
+    private long requestBytes;
+    private long responseBytes;
+    private long released;
+    private boolean hasSender;
+    private @Nullable Request sending;
+    private boolean acceptsRequests = true;
+    private boolean isClosed;
+
+    ResponseQueue(int maxInFlight) {
+        this.maxInFlight = maxInFlight;
+    }
+
+    /** Waits until another request may be handled, and returns false if none ever will be. */
+    synchronized boolean awaitRoom() {
+        return Monitors.await(this, () -> !acceptsRequests || hasRoom(), Long.MAX_VALUE) && acceptsRequests;
+    }
+
+    private boolean hasRoom() {
+        return inFlight < maxInFlight && requestBytes < MAX_REQUEST_BYTES && hasRoomForResponse();
+    }
+
+    synchronized boolean hasRoomForResponse() {
+        return responseBytes < MAX_RESPONSE_BYTES;
+    }
+
+    synchronized boolean acceptsRequests() {
+        return acceptsRequests;
+    }
+
+    synchronized void add(Request request) {
+        inFlight++;
+        requestBytes += request.exchange().frame().remaining();
+        if (request.exchange().expectsResponse()) {
+            due.put(request, Optional.empty());
+        }
+    }
+
+    /** Stores a response, and returns true if the caller has become the sender and must call {@link #next}. */
+    synchronized boolean complete(Request request, Response response) {
+        if (isClosed) {
+            return false;
+        }
+        if (response instanceof Response.Close || request.isLast()) {
+            rejectRequests();
+        } else if (!request.exchange().expectsResponse()) {
+            release(request);
+            return false;
+        }
+        due.put(request, Optional.of(response));
+        responseBytes += size(response);
+        if (hasSender || oldestIfReady() == null) {
+            return false;
+        }
+        hasSender = true;
+        return true;
+    }
+
+    /** Returns the next response to send, or null, after which the caller is no longer the sender. */
+    synchronized @Nullable Ready next() {
+        Ready ready = isClosed ? null : oldestIfReady();
+        hasSender = ready != null;
+        sending = ready == null ? null : ready.request();
+        return ready;
+    }
+
+    private @Nullable Ready oldestIfReady() {
+        if (due.isEmpty()) {
+            return null;
+        }
+        Map.Entry<Request, Optional<Response>> oldest =
+                due.entrySet().iterator().next();
+        return oldest.getValue()
+                .map(response -> new Ready(oldest.getKey(), response))
+                .orElse(null);
+    }
+
+    /** Removes a response that the sender is done with. */
+    synchronized void remove(Ready ready) {
+        due.remove(ready.request());
+        sending = null;
+        responseBytes -= size(ready.response());
+        release(ready.request());
+    }
+
+    private void release(Request request) {
+        inFlight--;
+        requestBytes -= request.exchange().frame().remaining();
+        released++;
+        notifyAll();
+    }
+
+    private static int size(Response response) {
+        return response instanceof Response.Frame frame ? frame.bytes().remaining() : 0;
+    }
+
+    /** Waits until the sender is done with the response to a request, and returns false if no more responses are sent. */
+    synchronized boolean awaitSent(Request request) {
+        return Monitors.await(
+                        this, () -> isClosed ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
+                && !isClosed;
+    }
+
+    /** Waits until nothing is left to send, and returns false if no response was sent for the length of the timeout. */
+    synchronized boolean awaitEmpty(Duration timeout) {
+        while (!isClosed && !due.isEmpty()) {
+            long before = released;
+            if (!Monitors.await(this, () -> isClosed || released != before, timeout.toNanos())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the requests that are waiting for their responses, except the one that the sender has taken. */
+    synchronized List<Request> unsent() {
+        return due.keySet().stream().filter(request -> !request.equals(sending)).toList();
+    }
+
+    synchronized void rejectRequests() {
+        acceptsRequests = false;
+        notifyAll();
+    }
+
+    /** Stops handing out responses, and wakes all waiting threads. */
+    synchronized void close() {
+        isClosed = true;
+        rejectRequests();
+    }
+}

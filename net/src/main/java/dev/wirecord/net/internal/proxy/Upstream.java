@@ -1,0 +1,142 @@
+package dev.wirecord.net.internal.proxy;
+
+import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.dispatch.ClientSocket;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.Request;
+import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.Transport;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
+final class Upstream implements RuleChain.Terminal {
+    private static final Logger LOG = System.getLogger(Upstream.class.getName());
+
+    /** Larger responses are forwarded while they arrive, unless something needs all of them. */
+    private static final int MAX_BUFFERED_BYTES = 1 << 16;
+
+    /** How long a broker gets to read the last acks=0 requests of a client. */
+    static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ClientSocket client;
+    private final Transport broker;
+    private final ProxyPort port;
+    private final Dispatcher dispatcher;
+    private final ResponseRewriter rewriter;
+    private final ForwardedRequests forwarded = new ForwardedRequests();
+    private boolean isReading;
+
+    Upstream(ClientSocket client, Transport broker, ProxyPort port, Dispatcher dispatcher, ResponseRewriter rewriter) {
+        this.client = client;
+        this.broker = broker;
+        this.port = port;
+        this.dispatcher = dispatcher;
+        this.rewriter = rewriter;
+    }
+
+    synchronized void startReading() {
+        dispatcher.threads().execute(this::readResponses);
+        isReading = true;
+    }
+
+    @Override
+    public boolean serves(int apiKey) {
+        return true;
+    }
+
+    @Override
+    public CompletionStage<Response> handle(Request request) {
+        if (!request.exchange().isToken() && !dispatcher.knows(request.id())) {
+            dispatcher.countUndecoded(request, null);
+        }
+        CompletionStage<Response> response = forwarded.add(request);
+        try {
+            broker.write(request.exchange().frame());
+            return response;
+        } catch (IOException e) {
+            logFailure(e);
+            return Response.close().now();
+        }
+    }
+
+    private void readResponses() {
+        try {
+            client.adoptCurrentThread();
+            FrameInput frames = FrameInput.responses(broker.in());
+            while (frames.next(ResponseFactory.LIMITS)) {
+                port.awaitNotSilent();
+                if (!readResponse(frames)) {
+                    // The client is gone, but a broker that cannot write would not read the remaining requests.
+                    broker.in().transferTo(OutputStream.nullOutputStream());
+                    break;
+                }
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            logFailure(e);
+        } finally {
+            broker.close();
+            synchronized (this) {
+                isReading = false;
+                notifyAll();
+            }
+            forwarded.close();
+            client.closeAfterResponses();
+        }
+    }
+
+    /** Passes one response to the pipeline, and returns false if the client takes no more. */
+    private boolean readResponse(FrameInput frames) throws IOException {
+        ForwardedRequests.Match match = forwarded.match(frames.head());
+        Request request = match.request();
+        if (frames.size() > MAX_BUFFERED_BYTES && match.isOldest() && rewriter.canStream(request)) {
+            match.response().complete(rewriter.stream(request, frames));
+        } else {
+            ByteBuffer frame = frames.whole();
+            try {
+                match.response().complete(rewriter.rewrite(request, frame));
+            } catch (RuntimeException e) { // such as a broker for which no port is free
+                match.response().completeExceptionally(e);
+            }
+        }
+        forwarded.remove(request);
+        // Waiting passes the client's back pressure on to the broker, and leaves the stream to a streamed response.
+        return !match.isOldest() || client.awaitSent(request);
+    }
+
+    private void logFailure(Throwable cause) {
+        Transport.logFailure("Closed the connection to broker " + broker.peer(), cause);
+    }
+
+    /** Passes the client's half-close on. */
+    void endOutput() {
+        broker.endOutput();
+    }
+
+    /** Waits until the broker has read all acks=0 requests, which it shows by closing its side. */
+    void flush() {
+        if (!forwarded.hasAcksZero()) {
+            return;
+        }
+        endOutput();
+        if (!awaitEndOfResponses()) {
+            LOG.log(
+                    Level.WARNING,
+                    "Broker " + broker.peer() + " did not close its connection within the drain timeout of "
+                            + Deadline.seconds(FLUSH_TIMEOUT) + "; requests with acks=0 may be lost");
+        }
+    }
+
+    private synchronized boolean awaitEndOfResponses() {
+        return Monitors.await(this, () -> !isReading, FLUSH_TIMEOUT.toNanos());
+    }
+}
