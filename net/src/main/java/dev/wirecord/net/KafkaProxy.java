@@ -3,11 +3,11 @@ package dev.wirecord.net;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.proxy.ProxiedCluster;
 import dev.wirecord.net.internal.proxy.ProxyConnection;
 import dev.wirecord.net.internal.proxy.ProxyPort;
 import dev.wirecord.net.internal.proxy.ResponseRewriter;
+import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -54,6 +54,7 @@ public final class KafkaProxy implements ScriptedBroker {
     private final Dispatcher dispatcher = new Dispatcher(CodecRegistry.load(), Threads.named("kafka-proxy"));
     private final @Nullable SSLContext clusterTls;
 
+    private final ConnectionLimits limits;
     private final Exchanges exchanges;
 
     private final ResponseRewriter relay;
@@ -64,6 +65,7 @@ public final class KafkaProxy implements ScriptedBroker {
     KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
 
         this.clusterTls = clusterTls;
+        this.limits = listener.limits();
         exchanges = new Exchanges(dispatcher);
         cluster = new ProxiedCluster(listener, this::relay, dispatcher.threads());
         relay = new ResponseRewriter(dispatcher, cluster);
@@ -134,7 +136,7 @@ public final class KafkaProxy implements ScriptedBroker {
     }
 
     private void relay(Transport transport, ProxyPort port) throws IOException {
-        ClientSocket client = new ClientSocket(transport, ResponseFactory.LIMITS, dispatcher);
+        ClientSocket client = new ClientSocket(transport, limits, dispatcher);
         Transport broker = dial(port);
         try {
             new ProxyConnection(client, broker, port, dispatcher, relay).serve();

@@ -1,5 +1,7 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import java.io.UncheckedIOException;
@@ -29,6 +31,8 @@ public final class KafkaProxyBuilder {
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
     private @Nullable SSLContext clusterTls;
+    private ConnectionLimits limits =
+            ConnectionLimits.DEFAULT.withMaxRequestBytes(ResponseFactory.LIMITS.maxFrameBytes());
 
     KafkaProxyBuilder(List<Endpoint> brokers) {
         this.brokers = brokers;
@@ -71,13 +75,55 @@ public final class KafkaProxyBuilder {
     }
 
     /**
+     * Sets the maximum size of a request; 1 GiB by default. A larger request closes its connection.
+     *
+     * @throws IllegalArgumentException if the size is negative
+     */
+    public KafkaProxyBuilder maxRequestBytes(int bytes) {
+        limits = limits.withMaxRequestBytes(bytes);
+        return this;
+    }
+
+    /**
+     * Sets the maximum number of client connections over all ports; unlimited by default. Further ones are closed at once.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public KafkaProxyBuilder maxConnections(int count) {
+        limits = limits.withMaxConnections(count);
+        return this;
+    }
+
+    /**
+     * Sets how many requests of one connection are handled concurrently; 1000 by default. With 1, a request is read only after
+     * the previous one has completed and its response was sent, also with {@code answerLater}.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public KafkaProxyBuilder maxInFlightRequests(int count) {
+        limits = limits.withMaxInFlightRequests(count);
+        return this;
+    }
+
+    /**
+     * Closes connections on which no bytes move for this long, including those of clients that do not read their responses.
+     * By default only the brokers' timeout applies.
+     *
+     * @throws IllegalArgumentException if the timeout is shorter than 1 ms
+     */
+    public KafkaProxyBuilder idleTimeout(Duration timeout) {
+        limits = limits.withIdleTimeout(timeout);
+        return this;
+    }
+
+    /**
      * Starts the proxy. It connects to the cluster when the first client comes.
      *
      * @throws IllegalStateException when clients need certificates, and the proxy does not speak TLS with them
      * @throws UncheckedIOException when nobody can listen on that address
      */
     public KafkaProxy start() {
-        ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
+        ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
         return new KafkaProxy(brokers, listener, clusterTls);
     }
 }

@@ -1,7 +1,6 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.server.Fallback;
@@ -35,15 +34,14 @@ public final class KafkaServer implements ScriptedBroker {
     private final Exchanges exchanges;
     private final Acceptor acceptor;
 
-    KafkaServer(
-            CodecRegistry registry, ListenerConfig listener, ReadLimits limits, Supplier<ServerAuthenticator> logins)
+    KafkaServer(CodecRegistry registry, ListenerConfig listener, Supplier<ServerAuthenticator> logins)
             throws IOException {
         this.dispatcher = new Dispatcher(registry, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
         OfferedVersions offered = new OfferedVersions(dispatcher, logins.get().apis(), Fallback.NONE);
         this.acceptor = Acceptor.start(
                 listener,
-                client -> new ClientSocket(client, limits, dispatcher)
+                client -> new ClientSocket(client, listener.limits(), dispatcher)
                         .serve(new ServerConnection(dispatcher, offered, logins.get(), Fallback.NONE)),
                 dispatcher.threads());
     }

@@ -1,8 +1,8 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
+import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
@@ -33,11 +33,10 @@ public final class KafkaServerBuilder {
     private int advertisedPort;
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
-    private Duration idleTimeout = Duration.ofMinutes(10);
+    private ConnectionLimits limits = ConnectionLimits.DEFAULT.withIdleTimeout(Duration.ofMinutes(10));
     private @Nullable CodecRegistry registry;
     private @Nullable SaslUsers users;
     private Duration session = Duration.ZERO;
-    private int maxRequestBytes = ReadLimits.DEFAULT.maxFrameBytes();
 
     KafkaServerBuilder() {}
 
@@ -96,12 +95,6 @@ public final class KafkaServerBuilder {
         return this;
     }
 
-    /** How long a client may say nothing before its connection is closed; 10 minutes by default, as brokers have it. */
-    public KafkaServerBuilder idleTimeout(Duration timeout) {
-        idleTimeout = requirePositive(timeout);
-        return this;
-    }
-
     private static Duration requirePositive(Duration time) {
         if (time.toMillis() <= 0) {
             throw new IllegalArgumentException("A time limit is longer than " + time + ".");
@@ -109,9 +102,45 @@ public final class KafkaServerBuilder {
         return time;
     }
 
-    /** The largest request in bytes; 100 MiB by default, as brokers have it. A larger one closes its connection. */
+    /**
+     * Sets the maximum size of a request; 100 MiB by default. A larger request closes its connection.
+     *
+     * @throws IllegalArgumentException if the size is negative
+     */
     public KafkaServerBuilder maxRequestBytes(int bytes) {
-        maxRequestBytes = bytes;
+        limits = limits.withMaxRequestBytes(bytes);
+        return this;
+    }
+
+    /**
+     * Sets the maximum number of client connections; unlimited by default. Further ones are closed at once.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public KafkaServerBuilder maxConnections(int count) {
+        limits = limits.withMaxConnections(count);
+        return this;
+    }
+
+    /**
+     * Sets how many requests of one connection are handled concurrently; 1000 by default. With 1, a request is read only after
+     * the previous one has completed and its response was sent, also with {@code answerLater}.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public KafkaServerBuilder maxInFlightRequests(int count) {
+        limits = limits.withMaxInFlightRequests(count);
+        return this;
+    }
+
+    /**
+     * Closes connections on which no bytes move for this long, including those of clients that do not read their responses.
+     * The default is 10 minutes, as on a broker.
+     *
+     * @throws IllegalArgumentException if the timeout is shorter than 1 ms
+     */
+    public KafkaServerBuilder idleTimeout(Duration timeout) {
+        limits = limits.withIdleTimeout(timeout);
         return this;
     }
 
@@ -131,8 +160,7 @@ public final class KafkaServerBuilder {
         try {
             return new KafkaServer(
                     registry == null ? CodecRegistry.load() : registry,
-                    new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, idleTimeout),
-                    ReadLimits.DEFAULT.withMaxFrameBytes(maxRequestBytes),
+                    new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
                     () -> new ServerAuthenticator(users, session));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);

@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import dev.wirecord.net.internal.server.ServerAuthenticator;
+import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
@@ -33,6 +34,7 @@ public final class MockBrokerBuilder {
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
     private @Nullable SaslUsers users;
+    private ConnectionLimits limits = ConnectionLimits.DEFAULT;
 
     MockBrokerBuilder() {}
 
@@ -53,7 +55,7 @@ public final class MockBrokerBuilder {
     }
 
     ListenerConfig listener() {
-        return new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, Duration.ZERO);
+        return new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
     }
 
     ServerAuthenticator newLogin() {
@@ -142,6 +144,48 @@ public final class MockBrokerBuilder {
     /** Lets in only these users. Without this, nobody has to log in. */
     public MockBrokerBuilder sasl(SaslUsers newUsers) {
         users = Objects.requireNonNull(newUsers, "users");
+        return this;
+    }
+
+    /**
+     * Sets the maximum size of a request; 100 MiB by default. A larger request closes its connection.
+     *
+     * @throws IllegalArgumentException if the size is negative
+     */
+    public MockBrokerBuilder maxRequestBytes(int bytes) {
+        limits = limits.withMaxRequestBytes(bytes);
+        return this;
+    }
+
+    /**
+     * Sets the maximum number of client connections over all brokers; unlimited by default. Further ones are closed at once.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public MockBrokerBuilder maxConnections(int count) {
+        limits = limits.withMaxConnections(count);
+        return this;
+    }
+
+    /**
+     * Sets how many requests of one connection are handled concurrently; 1000 by default. With 1, a request is read only after
+     * the previous one has completed and its response was sent, also with {@code answerLater}.
+     *
+     * @throws IllegalArgumentException if the count is not positive
+     */
+    public MockBrokerBuilder maxInFlightRequests(int count) {
+        limits = limits.withMaxInFlightRequests(count);
+        return this;
+    }
+
+    /**
+     * Closes connections on which no bytes move for this long, including those of clients that do not read their responses.
+     * There is no timeout by default.
+     *
+     * @throws IllegalArgumentException if the timeout is shorter than 1 ms
+     */
+    public MockBrokerBuilder idleTimeout(Duration timeout) {
+        limits = limits.withIdleTimeout(timeout);
         return this;
     }
 

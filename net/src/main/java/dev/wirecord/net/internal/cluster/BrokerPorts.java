@@ -1,6 +1,5 @@
 package dev.wirecord.net.internal.cluster;
 
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.server.Fallback;
@@ -46,7 +45,7 @@ public final class BrokerPorts {
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> new ClientSocket(client, ReadLimits.DEFAULT, dispatcher)
+                        client -> new ClientSocket(client, listener.limits(), dispatcher)
                                 .serve(new ServerConnection(dispatcher, offered, logins.get(), fallback)),
                         dispatcher.threads(),
                         lock));

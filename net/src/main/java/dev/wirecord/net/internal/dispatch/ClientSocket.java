@@ -3,12 +3,14 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,10 +23,13 @@ public final class ClientSocket {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration LINGER = Duration.ofSeconds(1);
-    private static final int MAX_IN_FLIGHT = 1000;
+    private static final ReadLimits ANY_SIZE = ReadLimits.DEFAULT.withMaxFrameBytes(FrameInput.MAX_FRAME_BYTES);
+
+    /** The default of Kafka's sasl.server.max.receive.size. */
+    private static final int MAX_UNAUTHENTICATED_BYTES = 512 << 10;
 
     private final Transport transport;
-    private final ReadLimits limits;
+    private final ConnectionLimits limits;
     private final Dispatcher dispatcher;
     private final ClientSession session;
     private final Conversation conversation;
@@ -34,14 +39,14 @@ public final class ClientSocket {
     private boolean isReading = true;
 
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
-    public ClientSocket(Transport transport, ReadLimits limits, Dispatcher dispatcher) throws IOException {
+    public ClientSocket(Transport transport, ConnectionLimits limits, Dispatcher dispatcher) throws IOException {
         transport.handshake();
         this.transport = transport;
         this.limits = limits;
         this.dispatcher = dispatcher;
         this.session = new ClientSession();
         this.conversation = new Conversation(transport.peer().toString());
-        this.queue = new ResponseQueue(MAX_IN_FLIGHT);
+        this.queue = new ResponseQueue(limits.maxInFlightRequests());
         this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
         responder.adoptCurrentThread();
         transport.onClose(this::stop);
@@ -72,14 +77,26 @@ public final class ClientSocket {
     private void readRequests(Handler pipeline, Runnable onEndOfInput) throws IOException {
         FrameInput frames = FrameInput.requests(transport.in());
         while (queue.acceptsRequests()) {
-            if (!frames.next(limits)) {
+            if (!frames.next(ANY_SIZE)) {
                 onEndOfInput.run();
                 return;
             }
             if (!queue.awaitRoom()) {
                 return;
             }
+            checkSize(frames.size(), pipeline);
             dispatch(frames.whole(), pipeline);
+        }
+    }
+
+    private void checkSize(int size, Handler pipeline) throws ProtocolException {
+        if (size > limits.maxRequestBytes()) {
+            throw new ProtocolException(
+                    "a request of " + size + " bytes exceeds maxRequestBytes of " + limits.maxRequestBytes());
+        }
+        if (size > MAX_UNAUTHENTICATED_BYTES && pipeline.awaitsAuthentication()) {
+            throw new ProtocolException("a request of " + size + " bytes exceeds the limit of "
+                    + MAX_UNAUTHENTICATED_BYTES + " before authentication");
         }
     }
 
@@ -87,12 +104,15 @@ public final class ClientSocket {
         Request request = new Request(
                 conversation.request(frame), session, dispatcher.responses().frames());
         queue.add(request);
-        dispatcher.log().add(request.exchange());
+        transport.activity().setBusy(true);
         try {
+            dispatcher.log().add(request.exchange());
             responder.respond(request, pipeline.handle(request));
         } catch (IOException | RuntimeException | Error e) {
             responder.respond(request, Response.close().now());
             throw e;
+        } finally {
+            transport.activity().setBusy(false);
         }
         if (request.isLast()) {
             queue.rejectRequests();

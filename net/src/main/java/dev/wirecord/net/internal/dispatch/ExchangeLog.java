@@ -24,7 +24,8 @@ public final class ExchangeLog {
     private static final int CLOSE_TIMEOUT_SECONDS = 2;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_EXCHANGES = 1000;
-    private static final long MAX_BYTES = 64L << 20;
+    private static final long MAX_BYTES =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 4);
 
     private enum State {
         /** The client is waiting for the response. */

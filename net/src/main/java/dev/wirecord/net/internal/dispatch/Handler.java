@@ -17,4 +17,9 @@ public interface Handler {
      * @throws IOException to close the connection after the earlier responses, as any other exception does
      */
     CompletionStage<Response> handle(Request request) throws IOException;
+
+    /** Returns whether the client has yet to authenticate, until which its frames must be small. */
+    default boolean awaitsAuthentication() {
+        return false;
+    }
 }

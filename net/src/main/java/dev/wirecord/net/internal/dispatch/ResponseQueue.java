@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * as the sender, and applies back pressure. Thread-safe; no I/O and no user code runs under its monitor.
  */
 final class ResponseQueue {
-    private static final long MAX_REQUEST_BYTES = 64L << 20;
+    private static final long MAX_REQUEST_BYTES =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
     private static final long MAX_RESPONSE_BYTES = 4L << 20;
 
     /** A response whose turn has come. */

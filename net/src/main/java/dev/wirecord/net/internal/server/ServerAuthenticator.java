@@ -97,6 +97,11 @@ public final class ServerAuthenticator {
                         || BEFORE_LOGIN.contains(exchange.id().apiKey()));
     }
 
+    /** Returns whether authentication or re-authentication has yet to succeed. */
+    boolean isPending() {
+        return users != null && (user == null || (login != null && !login.isComplete()));
+    }
+
     private boolean isOver() {
         return !session.isZero() && System.nanoTime() - sessionStart > session.toNanos();
     }

@@ -40,4 +40,9 @@ public final class ServerConnection implements Handler {
         // As on a broker: there is no version in which the client could be told.
         throw new ProtocolException("unsupported API or version: " + request);
     }
+
+    @Override
+    public boolean awaitsAuthentication() {
+        return authenticator.isPending();
+    }
 }

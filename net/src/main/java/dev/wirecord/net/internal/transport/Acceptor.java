@@ -3,8 +3,12 @@ package dev.wirecord.net.internal.transport;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -12,13 +16,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A port, and the connections that came to it. */
+/** Listens on a port, serves each connection on its own thread, and enforces {@code maxConnections} and {@code idleTimeout}. */
 public final class Acceptor {
-
     private static final Logger LOG = System.getLogger(Acceptor.class.getName());
-
     private static final int CLOSE_TIMEOUT_MS = 1000;
-    private static final int PAUSE_MS = 200;
+    private static final int BACKOFF_MS = 200;
+    private static final int IDLE_CHECK_MS = 100;
+
+    /** The default of 50 overflows when many clients reconnect at once, and each then waits a second or more. */
+    private static final int BACKLOG = 1024;
 
     /** Serves one client until its connection ends. */
     public interface Session {
@@ -30,7 +36,8 @@ public final class Acceptor {
     private final Session session;
     private final Executor threads;
     private final Set<Transport> clients = ConcurrentHashMap.newKeySet();
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private long lastIdleCheck = System.nanoTime();
 
     private Acceptor(ServerSocket server, ListenerConfig listener, Session session, Executor threads) {
         this.server = server;
@@ -39,15 +46,12 @@ public final class Acceptor {
         this.threads = threads;
     }
 
-    /**
-     * Opens a port.
-     *
-     * @throws IOException when nobody can listen there
-     */
+    /** Binds a port and starts to accept connections. */
     public static Acceptor start(ListenerConfig listener, Session session, Executor threads) throws IOException {
         ServerSocket server = new ServerSocket();
         try {
-            server.bind(listener.address());
+            server.setSoTimeout(listener.limits().idleTimeout().isZero() ? 0 : IDLE_CHECK_MS);
+            server.bind(listener.address(), BACKLOG);
         } catch (IOException e) {
             Transport.close(server);
             Endpoint here = new Endpoint(
@@ -56,52 +60,77 @@ public final class Acceptor {
         }
         Acceptor acceptor = new Acceptor(server, listener, session, threads);
         try {
-            threads.execute(acceptor::accept);
+            threads.execute(acceptor::acceptAll);
             return acceptor;
         } catch (RejectedExecutionException e) {
-            // All is being closed, and nobody would give the port back later.
+            // The owner is closed, so nothing would release the port later.
             Transport.close(server);
             throw e;
         }
     }
 
-    /** Where clients reach the port. */
+    /** Returns the address that is advertised to clients. */
     public Endpoint address() {
         return listener.advertised(server.getLocalPort());
     }
 
-    /** The port itself, whatever clients are told. */
+    /** Returns the bound port. */
     public int port() {
         return server.getLocalPort();
     }
 
-    private void accept() {
+    private void acceptAll() {
         while (!server.isClosed()) {
             try {
-                begin(server.accept());
-            } catch (IOException | RejectedExecutionException | OutOfMemoryError e) {
-                // Such as too many open files or threads, which others may give back.
+                closeIdleConnections();
+                admit(server.accept());
+            } catch (SocketTimeoutException e) {
+                // It is time for the next idle check.
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                // Such as too many open files or threads, which other connections may release.
                 if (!server.isClosed()) {
-                    pause();
-                    report(e);
+                    backOff(e);
                 }
             }
         }
-        end.countDown();
+        stopped.countDown();
     }
 
-    private void begin(Socket socket) {
-        Transport client;
-        try {
-            client = listener.take(socket);
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            Transport.close(socket);
-            report(e);
+    /** Checks from outside, because a blocked write has no timeout. */
+    private void closeIdleConnections() {
+        Duration timeout = listener.limits().idleTimeout();
+        if (timeout.isZero() || System.nanoTime() - lastIdleCheck < TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MS)) {
             return;
         }
-        clients.add(client);
+        lastIdleCheck = System.nanoTime();
+        for (Transport client : List.copyOf(clients)) {
+            if (client.activity().idleTime().compareTo(timeout) > 0 && clients.remove(client)) {
+                LOG.log(
+                        Level.INFO,
+                        "Closed the connection from " + client.peer() + ": idleTimeout of " + Deadline.seconds(timeout)
+                                + " exceeded");
+                client.close();
+            }
+        }
+    }
+
+    private void admit(Socket socket) throws IOException {
+        Transport client;
         try {
-            threads.execute(() -> run(client));
+            client = listener.wrap(socket);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            Transport.close(socket);
+            throw e;
+        }
+        if (!listener.connections().tryAcquire()) {
+            client.abort(new ProtocolException(
+                    "maxConnections of " + listener.limits().maxConnections() + " exceeded"));
+            return;
+        }
+        try {
+            client.onClose(listener.connections()::release);
+            clients.add(client);
+            threads.execute(() -> serve(client));
         } catch (RejectedExecutionException | OutOfMemoryError e) {
             clients.remove(client);
             client.close();
@@ -109,46 +138,46 @@ public final class Acceptor {
         }
     }
 
-    /** Writes to the log, which may need a file that there is not, either. */
-    private static void report(Throwable reason) {
+    private static void backOff(Throwable cause) {
         try {
-            LOG.log(Level.WARNING, "cannot accept a connection: " + reason.getMessage());
-        } catch (Error e) {
-            // Nobody can be told, and the port matters more.
-        }
-    }
-
-    /** Lets some time pass, in which nobody is let in, instead of failing without a break. */
-    private void pause() {
-        try {
-            Thread.sleep(PAUSE_MS);
+            Thread.sleep(BACKOFF_MS);
+            LOG.log(Level.WARNING, "Cannot accept a connection: " + cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (Error e) {
+            // Logging can need the file descriptor or memory that is lacking, and the port matters more.
         }
     }
 
-    private void run(Transport client) {
+    private void serve(Transport client) {
         try {
             session.run(client);
         } catch (IOException | RuntimeException | Error e) {
             client.logFailure(e);
         } finally {
+            // It is closing for another reason, which has been logged.
+            client.activity().setBusy(true);
             client.closeGracefully();
             clients.remove(client);
         }
     }
 
-    /** Breaks all connections. When this returns, new ones are refused. */
-    public void close() {
+    /** Releases the port, and leaves its connections open. When this returns, new ones are refused. */
+    public void stopAccepting() {
         Transport.close(server);
         try {
-            // The system keeps the port open for as long as a thread waits there.
-            if (!end.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.DEBUG, "a port is still open");
+            // The operating system keeps the port open while a thread is blocked in accept.
+            if (!stopped.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                LOG.log(Level.DEBUG, "A port is still open");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Releases the port and closes its connections. */
+    public void close() {
+        stopAccepting();
         clients.forEach(client -> client.close());
     }
 }

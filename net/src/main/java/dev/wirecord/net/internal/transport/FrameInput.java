@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Reads size-prefixed frames from a stream, one at a time, so that a bad frame does not affect those before it. Not thread-safe.
  */
 public final class FrameInput {
+    /** The largest frame that fits into an array with its size prefix. */
+    public static final int MAX_FRAME_BYTES = Integer.MAX_VALUE - 8 - Integer.BYTES;
+
     /** Small, because every idle connection holds one. Larger reads bypass it. */
     private static final int BUFFER_BYTES = 4096;
 

@@ -4,56 +4,73 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients reach a port.
+ * The config of a listening port.
  *
- * @param address where it listens; on a free port where that is 0
- * @param advertisedHost what clients take for its host, or null for the one that it listens on
- * @param advertisedPort what clients take for its port, or 0 for the one that it listens on
- * @param tls what clients check the port with, or null to speak without TLS
- * @param wantsCertificates whether clients need a certificate, too
- * @param idleTimeout how long a client may say nothing; zero for ever
+ * @param address the bind address; port 0 picks a free port
+ * @param advertisedHost the host that clients are told, or null for that of the bind address
+ * @param advertisedPort the port that clients are told, or 0 for the bound port
+ * @param tls null for plaintext
+ * @param requiresClientCertificates whether TLS is mutual
+ * @param limits the limits on clients
+ * @param connections the permits for {@code maxConnections}, shared with the ports derived by {@link #at}
  */
 public record ListenerConfig(
         InetSocketAddress address,
         @Nullable String advertisedHost,
         int advertisedPort,
         @Nullable SSLContext tls,
-        boolean wantsCertificates,
-        Duration idleTimeout) {
+        boolean requiresClientCertificates,
+        ConnectionLimits limits,
+        Semaphore connections) {
 
-    /** A free port of the loopback interface, without TLS or a limit. */
+    /** A free plaintext port on the loopback interface. */
     public static final ListenerConfig LOCAL = new ListenerConfig(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, 0, null, false, Duration.ZERO);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, 0, null, false, ConnectionLimits.DEFAULT);
 
     /**
-     * Checks what belongs together.
+     * Creates the config for the first port of a server, proxy or mock.
      *
-     * @throws IllegalStateException when clients need certificates, and the port does not speak TLS
+     * @throws IllegalStateException if client certificates are required without TLS
      */
-    public ListenerConfig {
-        if (wantsCertificates && tls == null) {
+    public ListenerConfig(
+            InetSocketAddress address,
+            @Nullable String advertisedHost,
+            int advertisedPort,
+            @Nullable SSLContext tls,
+            boolean requiresClientCertificates,
+            ConnectionLimits limits) {
+        this(
+                address,
+                advertisedHost,
+                advertisedPort,
+                tls,
+                requiresClientCertificates,
+                limits,
+                new Semaphore(limits.maxConnections()));
+        if (requiresClientCertificates && tls == null) {
             throw new IllegalStateException("Clients show certificates only with TLS: set tls(context), too.");
         }
     }
 
-    /** The same at another port. */
+    /** Returns the same config for another port. */
     public ListenerConfig at(int port) {
         return new ListenerConfig(
                 new InetSocketAddress(address.getAddress(), port),
                 advertisedHost,
                 advertisedPort,
                 tls,
-                wantsCertificates,
-                idleTimeout);
+                requiresClientCertificates,
+                limits,
+                connections);
     }
 
-    /** What clients are told, once it is known which port it is. */
+    /** Returns the address that clients are told, given the bound port. */
     Endpoint advertised(int port) {
         InetAddress here = address.getAddress();
         String host = (here.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : here).getHostAddress();
@@ -62,15 +79,14 @@ public record ListenerConfig(
     }
 
     /** Wraps an accepted socket, without blocking: the TLS handshake comes later. */
-    Transport take(Socket client) throws IOException {
+    Transport wrap(Socket client) throws IOException {
         client.setTcpNoDelay(true);
-        client.setSoTimeout((int) Math.min(idleTimeout.toMillis(), Integer.MAX_VALUE));
         if (tls == null) {
             return new Transport(client, client);
         }
-        // The socket stays open when TLS fails, so that the client can read why.
+        // The socket stays open when TLS fails, so that the client can read the alert.
         SSLSocket secured = (SSLSocket) tls.getSocketFactory().createSocket(client, null, false);
-        secured.setNeedClientAuth(wantsCertificates);
+        secured.setNeedClientAuth(requiresClientCertificates);
         return new Transport(client, secured);
     }
 }

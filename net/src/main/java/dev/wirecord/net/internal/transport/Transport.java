@@ -22,11 +22,19 @@ public final class Transport {
     /** The socket itself, or TLS around it. */
     private final Socket inner;
 
+    private final SocketStreams streams;
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
-    Transport(Socket socket, Socket inner) {
+    Transport(Socket socket, Socket inner) throws IOException {
+        socket.setKeepAlive(true);
         this.socket = socket;
         this.inner = inner;
+        this.streams = new SocketStreams(inner);
+        onClose(streams::release);
+    }
+
+    public Activity activity() {
+        return streams.activity;
     }
 
     /** Returns the IP address and port of the other side. */
@@ -41,12 +49,12 @@ public final class Transport {
         }
     }
 
-    public InputStream in() throws IOException {
-        return inner.getInputStream();
+    public InputStream in() {
+        return streams.in;
     }
 
-    public OutputStream out() throws IOException {
-        return inner.getOutputStream();
+    public OutputStream out() {
+        return streams.out;
     }
 
     public void write(ByteBuffer frame) throws IOException {
@@ -86,8 +94,11 @@ public final class Transport {
 
     /** Closes a client's connection at once, and logs why. */
     public void abort(Throwable cause) {
-        close();
-        logFailure(cause);
+        try {
+            logFailure(cause);
+        } finally {
+            close();
+        }
     }
 
     /** Discards input for a moment before closing, because a reset would drop what was written last, such as a TLS alert. */
