@@ -136,7 +136,7 @@ public final class KafkaProxy implements ScriptedBroker {
     }
 
     private void relay(Transport transport, ProxyPort port) throws IOException {
-        ClientSocket client = new ClientSocket(transport, limits, dispatcher);
+        ClientSocket client = new ClientSocket(transport, port.brokerId(), limits, dispatcher);
         Transport broker = dial(port);
         try {
             new ProxyConnection(client, broker, port, dispatcher, relay).serve();

@@ -13,6 +13,7 @@ import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.rule.Rules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -41,7 +42,7 @@ public final class KafkaServer implements ScriptedBroker {
         OfferedVersions offered = new OfferedVersions(dispatcher, logins.get().apis(), Fallback.NONE);
         this.acceptor = Acceptor.start(
                 listener,
-                client -> new ClientSocket(client, listener.limits(), dispatcher)
+                client -> new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher)
                         .serve(new ServerConnection(dispatcher, offered, logins.get(), Fallback.NONE)),
                 dispatcher.threads());
     }

@@ -162,7 +162,7 @@ public final class MockBroker implements ScriptedBroker {
     }
 
     /**
-     * Fails if a rule has never applied, or no client has asked anything: then the test did not test what it was meant to.
+     * Fails if a rule has never applied, an assertion has failed inside one, or no client has sent a request.
      *
      * @throws AssertionError saying which
      */

@@ -32,9 +32,9 @@ public interface ScriptedBroker extends AutoCloseable {
     }
 
     /**
-     * Fails if a rule has never applied: then the test did not test what it was meant to.
+     * Fails if a rule has never applied, or an assertion has failed inside one.
      *
-     * @throws AssertionError naming those rules
+     * @throws AssertionError naming those rules; the failed assertion is its cause
      */
     default void verify() {
         rules().verify();
@@ -43,7 +43,7 @@ public interface ScriptedBroker extends AutoCloseable {
     /**
      * Waits until all rules have applied, for clients that work in the background.
      *
-     * @throws AssertionError naming the rules that did not apply in time
+     * @throws AssertionError naming the rules that did not apply in time, or one in which an assertion failed
      */
     default void verify(Duration limit) {
         rules().verify(limit);

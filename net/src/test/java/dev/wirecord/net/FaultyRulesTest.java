@@ -1,6 +1,8 @@
 package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.wirecord.conversation.KafkaError;
@@ -10,7 +12,9 @@ import dev.wirecord.kafka.LeaveGroupResponse;
 import dev.wirecord.kafka.LeaveGroupResponseBuilder;
 import dev.wirecord.kafka.LeaveGroupResponse_MemberResponseBuilder;
 import dev.wirecord.net.rule.Rule;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +48,39 @@ class FaultyRulesTest {
         try (MockBroker broker = MockBroker.builder().start();
                 KafkaProxy proxy = KafkaProxy.to(broker.address())) {
             assertTold(broker, proxy);
+        }
+    }
+
+    @Test
+    void verifyReportsFailedAssertionsUntilReset() {
+        List<Consumer<Rule<LeaveGroupRequest, LeaveGroupResponse>>> asserting = List.of(
+                rule -> rule.where(request -> fail("wrong group")).delay(Duration.ZERO),
+                rule -> rule.answer(request -> fail("wrong group")),
+                rule -> rule.answerLater(request -> CompletableFuture.supplyAsync(() -> fail("wrong group"))),
+                rule -> rule.change((request, response) -> fail("wrong group")),
+                rule -> rule.changeWithContext((request, response, context) -> fail("wrong group")));
+        try (MockBroker mock = MockBroker.start();
+                KafkaProxy proxy = KafkaProxy.to(mock.address());
+                KafkaConnection client = KafkaConnection.open(proxy.address())) {
+            for (ScriptedBroker broker : List.of(mock, proxy)) {
+                for (Consumer<Rule<LeaveGroupRequest, LeaveGroupResponse>> rule : asserting) {
+                    rule.accept(broker.on(LeaveGroupRequest.class));
+                    client.send(REQUEST).join();
+
+                    AssertionError error = assertThrows(AssertionError.class, broker::verify);
+                    assertEquals(
+                            "wrong group",
+                            assertInstanceOf(AssertionError.class, error.getCause())
+                                    .getMessage());
+                    broker.reset();
+                }
+                // Other exceptions are a way to inject UNKNOWN_SERVER_ERROR.
+                broker.on(LeaveGroupRequest.class)
+                        .times(1)
+                        .answerLater(request -> CompletableFuture.failedFuture(new IllegalStateException("injected")));
+                client.send(REQUEST).join();
+                broker.verify();
+            }
         }
     }
 

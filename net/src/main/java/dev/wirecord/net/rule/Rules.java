@@ -1,12 +1,18 @@
 package dev.wirecord.net.rule;
 
 import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.net.internal.Monitors;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -15,7 +21,13 @@ import java.util.stream.Collectors;
 public final class Rules {
 
     /** The newest first. */
-    private final List<Rule<?, ?>> rules = new ArrayList<>();
+    private final List<Rule<?, ?>> rules = new CopyOnWriteArrayList<>();
+
+    /** Held while conditions run, so that all rules of a type count its requests in the same order. */
+    private final Map<Class<?>, Object> typeLocks = new ConcurrentHashMap<>();
+
+    /** One per condition object, which rules of several types can share. */
+    private final IdentityHashMap<Object, Object> conditionLocks = new IdentityHashMap<>();
 
     /** Asked for with every request, so it is made when rules come and go. */
     private volatile Set<Class<?>> types = Set.of();
@@ -38,6 +50,10 @@ public final class Rules {
         types = rules.stream().map(Rule::type).collect(Collectors.toUnmodifiableSet());
     }
 
+    synchronized Object lockFor(Object condition) {
+        return conditionLocks.computeIfAbsent(condition, any -> new Object());
+    }
+
     /** The requests that any rule is for: all others need not be decoded. */
     public Set<Class<?>> types() {
         return types;
@@ -45,17 +61,33 @@ public final class Rules {
 
     /**
      * What the rules that are for a request do with it, the newest first. Every rule counts the request; one applies when its
-     * decision is taken from the iterator.
+     * decision is taken from the iterator. A rule that needs a context fails: use {@link #decideWithContext} for those.
      */
-    public synchronized Iterator<Decision<Object, Object>> decide(Object request) {
+    public Iterator<Decision<Object, Object>> decide(Object request) {
+        return evaluate(request, () -> {
+            throw new IllegalStateException(
+                    "The rule needs a RequestContext: call decideWithContext instead of decide");
+        });
+    }
+
+    /** Evaluates the rules as {@link #decide} does, and passes a context to those that take one. */
+    public Iterator<Decision<Object, Object>> decideWithContext(Object request, RequestContext context) {
+        Objects.requireNonNull(context, "context");
+        return evaluate(request, () -> context);
+    }
+
+    private Iterator<Decision<Object, Object>> evaluate(Object request, Supplier<RequestContext> context) {
         List<Supplier<Decision<Object, Object>>> decisions = new ArrayList<>();
-        for (Rule<?, ?> rule : rules) {
-            try {
-                if (rule.type() == request.getClass() && rule.counts(request)) {
-                    decisions.add(() -> apply(rule));
+        Object lock = typeLocks.computeIfAbsent(request.getClass(), any -> new Object());
+        synchronized (lock) {
+            for (Rule<?, ?> rule : rules) {
+                try {
+                    if (rule.type() == request.getClass() && rule.counts(request, context)) {
+                        decisions.add(() -> apply(rule, context));
+                    }
+                } catch (RuntimeException | Error e) { // such as a failed assertion in the rule's condition
+                    decisions.add(() -> fault(e));
                 }
-            } catch (RuntimeException | Error e) { // such as a failed assertion in the rule's condition
-                decisions.add(() -> fault(e));
             }
         }
         return decisions.stream().map(Supplier::get).iterator();
@@ -66,18 +98,18 @@ public final class Rules {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
 
-    private synchronized Decision<Object, Object> apply(Rule<?, ?> matching) {
+    private synchronized Decision<Object, Object> apply(Rule<?, ?> matching, Supplier<RequestContext> context) {
         @SuppressWarnings(
                 "unchecked") // the rule is for the request's class, and gets nothing but that and its response
         Rule<Object, Object> rule = (Rule<Object, Object>) matching;
         notifyAll();
-        return rule.apply();
+        return rule.apply(context);
     }
 
     /**
-     * Fails where a rule has never applied: then the test did not test what it was meant to.
+     * Fails if a rule has never applied, or an assertion has failed inside one.
      *
-     * @throws AssertionError naming those rules
+     * @throws AssertionError naming those rules; the failed assertion is its cause
      */
     public void verify() {
         verify(Duration.ZERO);
@@ -86,17 +118,22 @@ public final class Rules {
     /**
      * Waits until all rules have applied, for clients that work in the background.
      *
-     * @throws AssertionError naming the rules that did not apply in time
+     * @throws AssertionError naming the rules that did not apply in time, or one in which an assertion failed
      */
     public synchronized void verify(Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
-        try {
-            for (long left = limit.toNanos(); !idle().isEmpty() && left > 0; left = end - System.nanoTime()) {
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+        boolean isDecided = Monitors.await(
+                this,
+                () -> idle().isEmpty() || rules.stream().anyMatch(rule -> rule.failedAssertion() != null),
+                TimeUnit.NANOSECONDS.convert(limit));
+        if (!isDecided && !limit.isZero() && Thread.currentThread().isInterrupted()) {
+            throw new IllegalStateException("Interrupted while waiting for clients.", new InterruptedException());
+        }
+        for (Rule<?, ?> rule : rules) {
+            AssertionError failed = rule.failedAssertion();
+            if (failed != null) {
+                throw new AssertionError(
+                        "An assertion failed in the rule for " + rule + ": " + failed.getMessage(), failed);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for clients.", e);
         }
         if (!idle().isEmpty()) {
             throw new AssertionError("Never applied: the rule for " + String.join("; the rule for ", idle()));
@@ -113,6 +150,7 @@ public final class Rules {
     /** Takes all rules back. */
     public synchronized void reset() {
         rules.clear();
+        conditionLocks.clear();
         types = Set.of();
         notifyAll();
     }

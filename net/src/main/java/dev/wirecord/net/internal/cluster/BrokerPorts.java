@@ -14,6 +14,7 @@ import dev.wirecord.net.mock.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,13 +40,14 @@ public final class BrokerPorts {
         this.dispatcher = dispatcher;
         try {
             while (ports.size() < brokers) {
-                Fallback fallback = new BrokerFallback(ports.size() + 1, clusterId, apis, dispatcher);
+                int id = ports.size() + 1;
+                Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher);
                 OfferedVersions offered =
                         new OfferedVersions(dispatcher, logins.get().apis(), fallback);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> new ClientSocket(client, listener.limits(), dispatcher)
+                        client -> new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher)
                                 .serve(new ServerConnection(dispatcher, offered, logins.get(), fallback)),
                         dispatcher.threads(),
                         lock));

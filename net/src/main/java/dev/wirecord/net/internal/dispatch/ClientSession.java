@@ -1,15 +1,57 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.rule.RequestContext;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one connection as the pipeline sees it, without the socket. Thread-safe. */
 public final class ClientSession {
+    private record Context(
+            int apiVersion,
+            String clientId,
+            InetSocketAddress remoteAddress,
+            OptionalInt brokerId,
+            Optional<String> principal,
+            Optional<X509Certificate> clientCertificate)
+            implements RequestContext {}
+
+    private final InetSocketAddress remoteAddress;
+    private final OptionalInt brokerId;
+    private final Optional<X509Certificate> certificate;
+    private volatile @Nullable String principal;
     private boolean isClosed;
+
+    ClientSession(InetSocketAddress remoteAddress, OptionalInt brokerId, Optional<X509Certificate> certificate) {
+        this.remoteAddress = remoteAddress;
+        this.brokerId = brokerId;
+        this.certificate = certificate;
+    }
+
+    /** Sets the principal of all later requests. */
+    public void authenticatedAs(String user) {
+        principal = user;
+    }
+
+    RequestContext context(RequestHeader header) {
+        return new Context(
+                header.requestApiVersion(),
+                Objects.requireNonNullElse(header.clientId(), ""),
+                remoteAddress,
+                brokerId,
+                Optional.ofNullable(principal),
+                certificate);
+    }
 
     /**
      * Delays the current request, and with it all later ones of the connection.

@@ -14,6 +14,7 @@ import java.net.ProtocolException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
 public final class ClientSocket {
@@ -39,12 +40,13 @@ public final class ClientSocket {
     private boolean isReading = true;
 
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
-    public ClientSocket(Transport transport, ConnectionLimits limits, Dispatcher dispatcher) throws IOException {
-        transport.handshake();
+    public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
+            throws IOException {
+
         this.transport = transport;
         this.limits = limits;
         this.dispatcher = dispatcher;
-        this.session = new ClientSession();
+        this.session = new ClientSession(transport.remoteAddress(), brokerId, transport.handshake());
         this.conversation = new Conversation(transport.peer().toString());
         this.queue = new ResponseQueue(limits.maxInFlightRequests());
         this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);

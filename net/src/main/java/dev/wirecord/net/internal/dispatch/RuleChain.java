@@ -3,10 +3,12 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
 import dev.wirecord.net.rule.Moment;
+import dev.wirecord.net.rule.RequestContext;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
@@ -52,15 +54,16 @@ public final class RuleChain implements Handler {
         if (request.exchange().isToken() || !dispatcher.hasRules(request.id())) {
             return terminal.handle(request);
         }
-        Object body;
+        RequestFrame<?> decoded;
         try {
-            body = request.decode().body();
+            decoded = request.decode();
         } catch (KafkaCodecException e) {
             // The terminal decides: a proxy forwards the request, a server closes the connection.
             dispatcher.countUndecoded(request, e);
             return terminal.handle(request);
         }
-        return apply(request, dispatcher.rules().decide(body));
+        RequestContext context = request.session().context(decoded.header());
+        return apply(request, dispatcher.rules().decideWithContext(decoded.body(), context));
     }
 
     private CompletionStage<Response> apply(Request request, Iterator<Decision<Object, Object>> decisions)

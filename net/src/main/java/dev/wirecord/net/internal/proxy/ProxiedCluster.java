@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 
 /** The ports that stand for the brokers of a cluster. A broker gets one when it is first named, and keeps it. */
@@ -37,28 +38,30 @@ public final class ProxiedCluster {
 
     /** The port where clients start, which leads to any broker that answers. */
     public synchronized ProxyPort start(List<Endpoint> brokers) {
-        ProxyPort start = open();
+        ProxyPort start = open(OptionalInt.empty());
         start.moveTo(brokers);
         return start;
     }
 
     /** The port of a broker, which the proxy need not have heard of. */
     public synchronized ProxyPort broker(int id) {
-        return byId.computeIfAbsent(id, any -> open());
+        return byId.computeIfAbsent(id, any -> open(OptionalInt.of(id)));
     }
 
     /** The address that clients get for a broker's own. */
     public synchronized BrokerAddress replace(BrokerAddress broker) {
         Endpoint own = new Endpoint(broker.host(), broker.port());
-        ProxyPort port = broker.nodeId() >= 0 ? broker(broker.nodeId()) : byAddress.computeIfAbsent(own, any -> open());
+        ProxyPort port = broker.nodeId() >= 0
+                ? broker(broker.nodeId())
+                : byAddress.computeIfAbsent(own, any -> open(OptionalInt.empty()));
         port.moveTo(List.of(own));
         return broker.at(port.endpoint().host(), port.endpoint().port());
     }
 
-    private ProxyPort open() {
+    private ProxyPort open(OptionalInt brokerId) {
         while (true) {
             try {
-                ProxyPort port = new ProxyPort(first.at(nextPort), session, threads);
+                ProxyPort port = new ProxyPort(brokerId, first.at(nextPort), session, threads);
                 nextPort = nextPort == 0 ? 0 : nextPort + 1;
                 all.add(port);
                 return port;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ public final class ProxyPort {
         void run(Transport client, ProxyPort port) throws IOException;
     }
 
+    private final OptionalInt brokerId;
     private final ListenerConfig listener;
     private final Session session;
     private final Executor threads;
@@ -30,7 +32,8 @@ public final class ProxyPort {
     private Duration delay = Duration.ZERO;
 
     /** Binds the port and starts to accept connections. */
-    ProxyPort(ListenerConfig listener, Session session, Executor threads) throws IOException {
+    ProxyPort(OptionalInt brokerId, ListenerConfig listener, Session session, Executor threads) throws IOException {
+        this.brokerId = brokerId;
         this.session = session;
         this.threads = threads;
         Acceptor first = Acceptor.start(listener, this::run, threads);
@@ -41,6 +44,10 @@ public final class ProxyPort {
 
     private void run(Transport client) throws IOException {
         session.run(client, this);
+    }
+
+    public OptionalInt brokerId() {
+        return brokerId;
     }
 
     /** Returns the address that is advertised to clients. */

@@ -63,6 +63,8 @@ public final class ServerAuthenticator {
                     Level.INFO,
                     "Authentication failed for " + request.exchange().client());
             request.markLast();
+        } else if (user != null) {
+            request.session().authenticatedAs(user);
         }
         return response;
     }

@@ -7,8 +7,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLSocket;
@@ -42,11 +45,20 @@ public final class Transport {
         return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getPort());
     }
 
-    /** Runs the TLS handshake of an accepted connection, if it uses TLS. */
-    public void handshake() throws IOException {
+    public InetSocketAddress remoteAddress() {
+        return new InetSocketAddress(socket.getInetAddress(), socket.getPort());
+    }
+
+    /** Runs the TLS handshake of an accepted connection, if it uses TLS, and returns the client's certificate. */
+    public Optional<X509Certificate> handshake() throws IOException {
         if (inner instanceof SSLSocket tls) {
             tls.startHandshake();
+            if (tls.getNeedClientAuth()
+                    && tls.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
+                return Optional.of(certificate);
+            }
         }
+        return Optional.empty();
     }
 
     public InputStream in() {
