@@ -1,25 +1,13 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.proxy.ProxiedCluster;
-import dev.wirecord.net.internal.proxy.ProxyConnection;
-import dev.wirecord.net.internal.proxy.ProxyPort;
-import dev.wirecord.net.internal.proxy.ResponseRewriter;
-import dev.wirecord.net.internal.transport.ConnectionLimits;
-import dev.wirecord.net.internal.transport.Deadline;
-import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.proxy.ProxyServer;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
-import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.rule.Rules;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,32 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaProxy implements ScriptedBroker {
 
-    private static final Logger LOG = System.getLogger(KafkaProxy.class.getName());
-
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
-
-    /** Where another broker can do it, clients get to it before they give up themselves. */
-    private static final Duration FIRST_CONNECT_TIMEOUT = Duration.ofSeconds(5);
-
-    private final Dispatcher dispatcher = new Dispatcher(CodecRegistry.load(), Threads.named("kafka-proxy"));
-    private final @Nullable SSLContext clusterTls;
-
-    private final ConnectionLimits limits;
+    private final Dispatcher dispatcher;
     private final Exchanges exchanges;
-
-    private final ResponseRewriter relay;
-    private final ProxiedCluster cluster;
-    private final ProxyPort start;
+    private final ProxyServer server;
     private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
     KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
-
-        this.clusterTls = clusterTls;
-        this.limits = listener.limits();
+        dispatcher = new Dispatcher(CodecRegistry.load(), Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        cluster = new ProxiedCluster(listener, this::relay, dispatcher.threads());
-        relay = new ResponseRewriter(dispatcher, cluster);
-        start = cluster.start(brokers);
+        server = new ProxyServer(brokers, listener, clusterTls, dispatcher);
     }
 
     /**
@@ -97,7 +68,7 @@ public final class KafkaProxy implements ScriptedBroker {
     /** Where clients start. It leads to any broker that was named and answers, even when others are made to fail. */
     @Override
     public String address() {
-        return start.endpoint().toString();
+        return server.address().toString();
     }
 
     /**
@@ -106,12 +77,12 @@ public final class KafkaProxy implements ScriptedBroker {
      * @param id its node id. The proxy need not have heard of it yet
      */
     public ProxiedBroker broker(int id) {
-        return proxiedBrokers.computeIfAbsent(id, any -> new ProxiedBroker(cluster.broker(id)));
+        return proxiedBrokers.computeIfAbsent(id, any -> new ProxiedBroker(server.broker(id)));
     }
 
     /**
-     * How many requests and answers have passed as bytes because they cannot be decoded: those of unknown APIs and versions,
-     * and damaged ones that a rule or an address asked for.
+     * Returns how many exchanges could not be decoded: those of unknown APIs and versions, and
+     * malformed ones that a rule or an address needed.
      */
     public long undecoded() {
         return dispatcher.undecoded();
@@ -129,38 +100,6 @@ public final class KafkaProxy implements ScriptedBroker {
 
     @Override
     public void close() {
-        // Nothing new begins while the ports are closed.
-        dispatcher.threads().shutdown();
-        cluster.close();
-        dispatcher.close();
-    }
-
-    private void relay(Transport transport, ProxyPort port) throws IOException {
-        ClientSocket client = new ClientSocket(transport, port.brokerId(), limits, dispatcher);
-        Transport broker = dial(port);
-        try {
-            new ProxyConnection(client, broker, port, dispatcher, relay).serve();
-        } finally {
-            broker.close();
-        }
-    }
-
-    private Transport dial(ProxyPort broker) throws IOException {
-        IOException failure = new IOException("Nobody has said yet where this broker is.");
-        List<Endpoint> choice = broker.upstreams();
-        for (int i = 0; i < choice.size(); i++) {
-            Endpoint own = choice.get(i);
-            boolean isLast = i == choice.size() - 1;
-            try {
-                Transport upstream =
-                        Dialer.dial(own, clusterTls, Deadline.in(isLast ? CONNECT_TIMEOUT : FIRST_CONNECT_TIMEOUT));
-                broker.prefer(own);
-                return upstream;
-            } catch (IOException e) {
-                LOG.log(Level.WARNING, e.getMessage());
-                failure = e;
-            }
-        }
-        throw failure;
+        server.close();
     }
 }

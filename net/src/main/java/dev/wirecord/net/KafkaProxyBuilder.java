@@ -117,8 +117,10 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Starts the proxy. It connects to the cluster when the first client comes.
+     * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster when
+     * the first client does.
      *
+     * @throws IllegalArgumentException if an upstream address is that of the proxy itself
      * @throws IllegalStateException when clients need certificates, and the proxy does not speak TLS with them
      * @throws UncheckedIOException when nobody can listen on that address
      */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The requests of one connection whose responses the upstream broker owes. Thread-safe. */
 final class ForwardedRequests {
@@ -21,7 +22,12 @@ final class ForwardedRequests {
     record Match(Request request, CompletableFuture<Response> response, boolean isOldest) {}
 
     private final Map<Request, CompletableFuture<Response>> pending = new LinkedHashMap<>();
-    private boolean hasAcksZero;
+
+    // Their ids are kept as a range, because a producer can send any number of these requests.
+    private long acksZeroCount;
+    private int lowestAcksZeroId = Integer.MAX_VALUE;
+    private int highestAcksZeroId = Integer.MIN_VALUE;
+
     private boolean isClosed;
 
     /** Registers a request before it is written, and returns its response. */
@@ -30,7 +36,9 @@ final class ForwardedRequests {
             return Response.close().now();
         }
         if (!request.exchange().expectsResponse()) {
-            hasAcksZero = true;
+            acksZeroCount++;
+            lowestAcksZeroId = Math.min(lowestAcksZeroId, request.id().correlationId());
+            highestAcksZeroId = Math.max(highestAcksZeroId, request.id().correlationId());
             return Response.none().now();
         }
         CompletableFuture<Response> response = new CompletableFuture<>();
@@ -42,9 +50,10 @@ final class ForwardedRequests {
      * Finds the request for a response.
      *
      * @param head the size prefix and correlation id
+     * @return null for a response to acks=0, which some Kafka-compatible brokers send and no client expects
      * @throws ProtocolException if there is no such request
      */
-    synchronized Match match(ByteBuffer head) throws ProtocolException {
+    synchronized @Nullable Match match(ByteBuffer head) throws ProtocolException {
         boolean isOldest = true;
         for (Map.Entry<Request, CompletableFuture<Response>> each : pending.entrySet()) {
             Request request = each.getKey();
@@ -52,6 +61,11 @@ final class ForwardedRequests {
                 return new Match(request, each.getValue(), isOldest);
             }
             isOldest = false;
+        }
+        int id = RequestId.peekResponse(head);
+        if (acksZeroCount > 0 && id >= lowestAcksZeroId && id <= highestAcksZeroId) {
+            acksZeroCount--;
+            return null;
         }
         throw new ProtocolException("a response matches no in-flight request");
     }
@@ -62,7 +76,7 @@ final class ForwardedRequests {
 
     /** Returns whether a request was forwarded whose arrival no response confirms. */
     synchronized boolean hasAcksZero() {
-        return hasAcksZero;
+        return acksZeroCount > 0;
     }
 
     /** Makes all pending and later requests close the client's connection. */

@@ -6,15 +6,15 @@ import dev.wirecord.net.internal.transport.ListenerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 
-/** The ports that stand for the brokers of a cluster. A broker gets one when it is first named, and keeps it. */
-public final class ProxiedCluster {
-
+/** The ports that stand for the brokers of a cluster. A broker gets one when it is first named, and keeps it. Thread-safe. */
+final class ProxiedCluster {
     private static final int MAX_PORT = (1 << 16) - 1;
 
     private final ListenerConfig first;
@@ -23,50 +23,59 @@ public final class ProxiedCluster {
     private final List<ProxyPort> all = new ArrayList<>();
     private final Map<Integer, ProxyPort> byId = new HashMap<>();
 
-    /** The nodes that answers name without an id, such as controllers. */
+    /** The nodes that responses name without an id, such as controllers. */
     private final Map<Endpoint, ProxyPort> byAddress = new HashMap<>();
 
     private int nextPort;
 
-    /** Takes ports upwards from the listener's, or any free ones where that is 0. */
-    public ProxiedCluster(ListenerConfig first, ProxyPort.Session session, Executor threads) {
+    /** Creates a cluster that binds ports upwards from the listener's, or any free ones if that is 0. */
+    ProxiedCluster(ListenerConfig first, ProxyPort.Session session, Executor threads) {
         this.first = first;
         this.session = session;
         this.threads = threads;
         this.nextPort = first.address().getPort();
     }
 
-    /** The port where clients start, which leads to any broker that answers. */
-    public synchronized ProxyPort start(List<Endpoint> brokers) {
-        ProxyPort start = open(OptionalInt.empty());
-        start.moveTo(brokers);
-        return start;
+    /** Opens the bootstrap port. */
+    synchronized ProxyPort start(List<Endpoint> brokers) {
+        return open(OptionalInt.empty(), brokers);
     }
 
-    /** The port of a broker, which the proxy need not have heard of. */
-    public synchronized ProxyPort broker(int id) {
-        return byId.computeIfAbsent(id, any -> open(OptionalInt.of(id)));
+    /** Returns the port of a broker, whose address need not be known yet. */
+    synchronized ProxyPort broker(int id) {
+        return byId.computeIfAbsent(id, any -> open(OptionalInt.of(id), List.of()));
     }
 
-    /** The address that clients get for a broker's own. */
-    public synchronized BrokerAddress replace(BrokerAddress broker) {
+    synchronized boolean hasPort(BrokerAddress broker) {
+        return broker.nodeId() >= 0
+                ? byId.containsKey(broker.nodeId())
+                : byAddress.containsKey(new Endpoint(broker.host(), broker.port()));
+    }
+
+    /** Opens ports in the order of node ids, because brokers list each other in no fixed order. */
+    synchronized void addAll(List<BrokerAddress> brokers) {
+        brokers.stream().sorted(Comparator.comparingInt(BrokerAddress::nodeId)).forEach(this::replace);
+    }
+
+    /** Returns the address that clients get for a broker's own. */
+    synchronized BrokerAddress replace(BrokerAddress broker) {
         Endpoint own = new Endpoint(broker.host(), broker.port());
         ProxyPort port = broker.nodeId() >= 0
-                ? broker(broker.nodeId())
-                : byAddress.computeIfAbsent(own, any -> open(OptionalInt.empty()));
+                ? byId.computeIfAbsent(broker.nodeId(), id -> open(OptionalInt.of(id), List.of(own)))
+                : byAddress.computeIfAbsent(own, any -> open(OptionalInt.empty(), List.of(own)));
         port.moveTo(List.of(own));
         return broker.at(port.endpoint().host(), port.endpoint().port());
     }
 
-    private ProxyPort open(OptionalInt brokerId) {
+    private ProxyPort open(OptionalInt brokerId, List<Endpoint> upstreams) {
         while (true) {
             try {
-                ProxyPort port = new ProxyPort(brokerId, first.at(nextPort), session, threads);
+                ProxyPort port = new ProxyPort(brokerId, upstreams, first.at(nextPort), session, threads);
                 nextPort = nextPort == 0 ? 0 : nextPort + 1;
                 all.add(port);
                 return port;
             } catch (IOException e) {
-                // Somebody else has it. Where clients start must be where they were told to.
+                // The port is in use. Only the bootstrap port must be the configured one.
                 if (all.isEmpty() || nextPort == 0 || nextPort == MAX_PORT) {
                     throw new UncheckedIOException(e.getMessage(), e);
                 }
@@ -75,7 +84,14 @@ public final class ProxiedCluster {
         }
     }
 
-    public synchronized void close() {
-        all.forEach(ProxyPort::close);
+    /** Returns whether an address leads back to this proxy, where each connection would open another one. */
+    boolean isOwn(Endpoint address) {
+        boolean isOwnPort = address.port() == first.address().getPort()
+                || ports().stream().anyMatch(port -> port.endpoint().port() == address.port());
+        return isOwnPort && first.isReachedAt(address.host());
+    }
+
+    synchronized List<ProxyPort> ports() {
+        return List.copyOf(all);
     }
 }

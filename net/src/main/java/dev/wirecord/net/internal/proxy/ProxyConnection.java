@@ -5,19 +5,22 @@ import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.RuleChain;
-import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
 /** The pipeline of one connection to a proxy: faults injected into its port, rules, the upstream broker. */
-public final class ProxyConnection {
+final class ProxyConnection {
     private final ClientSocket client;
     private final ProxyPort port;
     private final Upstream upstream;
     private final RuleChain rules;
 
-    public ProxyConnection(
-            ClientSocket client, Transport broker, ProxyPort port, Dispatcher dispatcher, ResponseRewriter rewriter) {
+    ProxyConnection(
+            ClientSocket client,
+            UpstreamConnection broker,
+            ProxyPort port,
+            Dispatcher dispatcher,
+            ResponseRewriter rewriter) {
         this.client = client;
         this.port = port;
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter);
@@ -25,8 +28,8 @@ public final class ProxyConnection {
     }
 
     /** Relays until either side closes the connection. */
-    public void serve() throws IOException {
-        upstream.startReading();
+    void serve() throws IOException {
+        upstream.open();
         try {
             client.serve(this::handle, upstream::endOutput);
         } finally {

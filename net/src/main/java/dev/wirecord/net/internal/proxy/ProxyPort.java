@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A port of the proxy, the upstream addresses that it leads to, and the faults injected into it. Thread-safe. */
 public final class ProxyPort {
     /** Serves one client until its connection ends. */
-    public interface Session {
+    interface Session {
         void run(Transport client, ProxyPort port) throws IOException;
     }
 
@@ -26,27 +26,33 @@ public final class ProxyPort {
     private final Executor threads;
     private final Endpoint endpoint;
 
-    private List<Endpoint> upstreams = List.of();
+    private List<Endpoint> upstreams;
     private @Nullable Acceptor acceptor;
     private boolean isSilent;
     private Duration delay = Duration.ZERO;
 
     /** Binds the port and starts to accept connections. */
-    ProxyPort(OptionalInt brokerId, ListenerConfig listener, Session session, Executor threads) throws IOException {
+    ProxyPort(
+            OptionalInt brokerId, List<Endpoint> upstreams, ListenerConfig listener, Session session, Executor threads)
+            throws IOException {
         this.brokerId = brokerId;
+        this.upstreams = upstreams;
         this.session = session;
         this.threads = threads;
-        Acceptor first = Acceptor.start(listener, this::run, threads);
-        this.acceptor = first;
-        this.listener = listener.at(first.port());
-        this.endpoint = first.address();
+        // Connections wait for the monitor, so that they see the initialized port.
+        synchronized (this) {
+            Acceptor first = Acceptor.start(listener, this::run, threads);
+            this.acceptor = first;
+            this.listener = listener.at(first.port());
+            this.endpoint = first.address();
+        }
     }
 
     private void run(Transport client) throws IOException {
         session.run(client, this);
     }
 
-    public OptionalInt brokerId() {
+    OptionalInt brokerId() {
         return brokerId;
     }
 
@@ -56,7 +62,7 @@ public final class ProxyPort {
     }
 
     /** Returns the addresses to try, in order: none until a response has named the broker. */
-    public synchronized List<Endpoint> upstreams() {
+    synchronized List<Endpoint> upstreams() {
         return upstreams;
     }
 
@@ -64,10 +70,10 @@ public final class ProxyPort {
         upstreams = newUpstreams;
     }
 
-    /** Moves an address that has just worked to the front. */
-    public synchronized void prefer(Endpoint working) {
-        if (upstreams.indexOf(working) > 0) {
-            upstreams = Stream.concat(Stream.of(working), upstreams.stream().filter(each -> !each.equals(working)))
+    /** Moves an address that has just failed to the end. */
+    synchronized void demote(Endpoint failed) {
+        if (upstreams.contains(failed)) {
+            upstreams = Stream.concat(upstreams.stream().filter(each -> !each.equals(failed)), Stream.of(failed))
                     .toList();
         }
     }

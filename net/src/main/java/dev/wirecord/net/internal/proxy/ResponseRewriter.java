@@ -2,7 +2,9 @@ package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
@@ -12,24 +14,26 @@ import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
-import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Keeps clients behind the proxy, by rewriting broker addresses and offered versions. All else passes undecoded. Thread-safe. */
-public final class ResponseRewriter {
+final class ResponseRewriter {
     /** The largest streamed response that is kept for the exchange log. */
     private static final int MAX_KEPT_BYTES = 1 << 20;
 
     private final Dispatcher dispatcher;
     private final CodecRegistry registry;
-    private final BrokerAddresses addresses;
+    private final ProxiedCluster cluster;
+    private final ClusterDiscovery discovery;
 
-    public ResponseRewriter(Dispatcher dispatcher, ProxiedCluster cluster) {
+    ResponseRewriter(Dispatcher dispatcher, ProxiedCluster cluster, ClusterDiscovery discovery) {
         this.dispatcher = dispatcher;
         this.registry = dispatcher.registry();
-        this.addresses = new BrokerAddresses(registry, cluster::replace);
+        this.cluster = cluster;
+        this.discovery = discovery;
     }
 
     /** Returns the response for the client, which is the broker's own if nothing changes or it cannot be decoded. */
@@ -37,26 +41,37 @@ public final class ResponseRewriter {
         try {
             return request.id().apiKey() == ApiKeys.API_VERSIONS
                     ? narrow(request, frame)
-                    : new Response.Frame(addresses.replace(request.exchange(), frame));
+                    : new Response.Frame(replaceAddresses(request.exchange(), frame));
         } catch (KafkaCodecException e) {
             dispatcher.countUndecoded(request, e);
             return new Response.Frame(frame);
         }
     }
 
-    /** Hides the versions that the registry lacks, of the APIs that have to be decoded here. */
+    private ByteBuffer replaceAddresses(Exchange exchange, ByteBuffer frame) {
+        List<BrokerAddress> unknown = new ArrayList<>();
+        BrokerAddresses known = new BrokerAddresses(registry, broker -> {
+            if (cluster.hasPort(broker)) {
+                return cluster.replace(broker);
+            }
+            unknown.add(broker);
+            return broker;
+        });
+        ByteBuffer replaced = known.replace(exchange, frame);
+        if (unknown.isEmpty()) {
+            return replaced;
+        }
+        if (exchange.id().apiKey() != ApiKeys.METADATA) {
+            discovery.await();
+        }
+        cluster.addAll(unknown);
+        return known.replace(exchange, frame);
+    }
+
     private Response narrow(Request request, ByteBuffer frame) {
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 request.exchange().response(Catalog.FRAMES, frame).body();
-        Set<Integer> ruled = dispatcher.apisWithRules();
-        return ResponseFactory.builtIn(
-                request,
-                VersionLimits.lower(
-                        offer,
-                        apiKey -> BrokerAddresses.areIn(apiKey) || ruled.contains(apiKey),
-                        apiKey -> registry.entry(MessageType.REQUEST, apiKey)
-                                .versions()
-                                .highest()));
+        return ResponseFactory.builtIn(request, VersionLimits.narrow(offer, registry, dispatcher.apisWithRules()));
     }
 
     /** Returns whether a response can be forwarded before its end has arrived. */

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.proxy;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
@@ -16,6 +17,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
@@ -29,14 +31,22 @@ final class Upstream implements RuleChain.Terminal {
     static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClientSocket client;
-    private final Transport broker;
+    private final UpstreamConnection broker;
     private final ProxyPort port;
     private final Dispatcher dispatcher;
     private final ResponseRewriter rewriter;
     private final ForwardedRequests forwarded = new ForwardedRequests();
     private boolean isReading;
 
-    Upstream(ClientSocket client, Transport broker, ProxyPort port, Dispatcher dispatcher, ResponseRewriter rewriter) {
+    /** Whether the first request may still fail over to another broker. Only the thread that reads requests uses this. */
+    private boolean mayFailOver;
+
+    Upstream(
+            ClientSocket client,
+            UpstreamConnection broker,
+            ProxyPort port,
+            Dispatcher dispatcher,
+            ResponseRewriter rewriter) {
         this.client = client;
         this.broker = broker;
         this.port = port;
@@ -44,8 +54,17 @@ final class Upstream implements RuleChain.Terminal {
         this.rewriter = rewriter;
     }
 
-    synchronized void startReading() {
-        dispatcher.threads().execute(this::readResponses);
+    /** Connects to a broker. */
+    void open() throws IOException {
+        broker.connect();
+        mayFailOver = broker.hasAlternative();
+        if (!mayFailOver) {
+            startReading(false);
+        }
+    }
+
+    private synchronized void startReading(boolean hasResponded) {
+        dispatcher.threads().execute(() -> readResponses(hasResponded));
         isReading = true;
     }
 
@@ -55,13 +74,32 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) {
+    public CompletionStage<Response> handle(Request request) throws IOException {
+        if (VersionLimits.isTooNew(request.id())) {
+            dispatcher.countUndecoded(request, null);
+            return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion())
+                    .now();
+        }
+        if (mayFailOver) {
+            mayFailOver = false;
+            Optional<ByteBuffer> probed = request.id().apiKey() == ApiKeys.API_VERSIONS
+                    ? broker.probe(request.exchange().frame())
+                    : Optional.empty();
+            startReading(probed.isPresent());
+            if (probed.isPresent()) {
+                return rewriter.rewrite(request, probed.get()).now();
+            }
+        }
+        return forward(request);
+    }
+
+    private CompletionStage<Response> forward(Request request) {
         if (!request.exchange().isToken() && !dispatcher.knows(request.id())) {
             dispatcher.countUndecoded(request, null);
         }
         CompletionStage<Response> response = forwarded.add(request);
         try {
-            broker.write(request.exchange().frame());
+            broker.transport().write(request.exchange().frame());
             return response;
         } catch (IOException e) {
             logFailure(e);
@@ -69,15 +107,16 @@ final class Upstream implements RuleChain.Terminal {
         }
     }
 
-    private void readResponses() {
+    private void readResponses(boolean hasResponded) {
         try {
             client.adoptCurrentThread();
-            FrameInput frames = FrameInput.responses(broker.in());
+            FrameInput frames = broker.frames();
             while (frames.next(ResponseFactory.LIMITS)) {
+                hasResponded = true;
                 port.awaitNotSilent();
                 if (!readResponse(frames)) {
                     // The client is gone, but a broker that cannot write would not read the remaining requests.
-                    broker.in().transferTo(OutputStream.nullOutputStream());
+                    broker.transport().in().transferTo(OutputStream.nullOutputStream());
                     break;
                 }
             }
@@ -85,6 +124,9 @@ final class Upstream implements RuleChain.Terminal {
             logFailure(e);
         } finally {
             broker.close();
+            if (!hasResponded) {
+                broker.demote();
+            }
             synchronized (this) {
                 isReading = false;
                 notifyAll();
@@ -97,6 +139,10 @@ final class Upstream implements RuleChain.Terminal {
     /** Passes one response to the pipeline, and returns false if the client takes no more. */
     private boolean readResponse(FrameInput frames) throws IOException {
         ForwardedRequests.Match match = forwarded.match(frames.head());
+        if (match == null) {
+            frames.whole();
+            return true;
+        }
         Request request = match.request();
         if (frames.size() > MAX_BUFFERED_BYTES && match.isOldest() && rewriter.canStream(request)) {
             match.response().complete(rewriter.stream(request, frames));
@@ -114,12 +160,12 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     private void logFailure(Throwable cause) {
-        Transport.logFailure("Closed the connection to broker " + broker.peer(), cause);
+        Transport.logFailure("Closed the connection to broker " + broker, cause);
     }
 
     /** Passes the client's half-close on. */
     void endOutput() {
-        broker.endOutput();
+        broker.transport().endOutput();
     }
 
     /** Waits until the broker has read all acks=0 requests, which it shows by closing its side. */
@@ -131,7 +177,7 @@ final class Upstream implements RuleChain.Terminal {
         if (!awaitEndOfResponses()) {
             LOG.log(
                     Level.WARNING,
-                    "Broker " + broker.peer() + " did not close its connection within the drain timeout of "
+                    "Broker " + broker + " did not close its connection within the drain timeout of "
                             + Deadline.seconds(FLUSH_TIMEOUT) + "; requests with acks=0 may be lost");
         }
     }

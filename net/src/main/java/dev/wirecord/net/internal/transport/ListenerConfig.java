@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
@@ -76,6 +77,27 @@ public record ListenerConfig(
         String host = (here.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : here).getHostAddress();
         return new Endpoint(
                 advertisedHost == null ? host : advertisedHost, advertisedPort == 0 ? port : advertisedPort);
+    }
+
+    /** Returns whether a connection to a host arrives at the bind address. A host that cannot be resolved does not. */
+    public boolean isReachedAt(String host) {
+        InetAddress bound = address.getAddress();
+        try {
+            for (InetAddress resolved : InetAddress.getAllByName(host)) {
+                // The JDK connects to the local host in place of the wildcard address.
+                InetAddress target = resolved.isAnyLocalAddress() ? InetAddress.getLocalHost() : resolved;
+                if (target.equals(bound) || (bound != null && bound.isAnyLocalAddress() && isLocal(target))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isLocal(InetAddress address) throws IOException {
+        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     }
 
     /** Wraps an accepted socket, without blocking: the TLS handshake comes later. */

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -59,6 +60,11 @@ public final class Transport {
             }
         }
         return Optional.empty();
+    }
+
+    /** Sets how long a read may block; zero for no limit. */
+    public void setReadTimeout(Duration timeout) throws IOException {
+        inner.setSoTimeout(Math.toIntExact(timeout.toMillis()));
     }
 
     public InputStream in() {

@@ -1,0 +1,94 @@
+package dev.wirecord.net.internal.proxy;
+
+import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.BrokerAddress;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.Monitors;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches Metadata when a proxy starts, so that clients from before a restart find the brokers' ports open again. */
+final class ClusterDiscovery {
+    private static final Logger LOG = System.getLogger(ClusterDiscovery.class.getName());
+    private static final String CLIENT_ID = "wirecord-proxy";
+
+    private final ProxiedCluster cluster;
+    private @Nullable UpstreamConnection running;
+
+    ClusterDiscovery(ProxiedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    synchronized void start(UpstreamConnection broker, Executor threads) {
+        running = broker;
+        threads.execute(() -> run(broker));
+    }
+
+    private void run(UpstreamConnection broker) {
+        try {
+            broker.connect();
+            cluster.addAll(fetchBrokers(broker));
+        } catch (IOException | KafkaCodecException | RejectedExecutionException e) {
+            // Expected with SASL. The first client's Metadata response opens the ports instead.
+            LOG.log(Level.DEBUG, "Cannot fetch Metadata at start", e);
+        } catch (UncheckedIOException e) {
+            LOG.log(Level.WARNING, e.getMessage());
+        } finally {
+            stop();
+        }
+    }
+
+    private static List<BrokerAddress> fetchBrokers(UpstreamConnection broker) throws IOException {
+        ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
+        Optional<ByteBuffer> probed = broker.probe(apiVersions);
+        ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions);
+        ApiVersionsResponse offer = (ApiVersionsResponse)
+                Catalog.FRAMES.decodeResponse(frame, ApiKeys.API_VERSIONS, 0).body();
+
+        MetadataRequest request = new MetadataRequestBuilder().topics(List.of()).build();
+        int version = Catalog.REGISTRY
+                .negotiate(offer.apiKeys().stream()
+                        .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
+                        .toList())
+                .bestFor(request);
+        frame = broker.call(encode(ApiKeys.METADATA, version, request));
+        MetadataResponse metadata = (MetadataResponse)
+                Catalog.FRAMES.decodeResponse(frame, ApiKeys.METADATA, version).body();
+        return metadata.brokers().stream()
+                .map(each -> new BrokerAddress(each.nodeId(), each.host(), each.port()))
+                .toList();
+    }
+
+    private static ByteBuffer encode(int apiKey, int version, Object request) {
+        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(new RequestHeader(apiKey, version, 0, CLIENT_ID), request));
+    }
+
+    /** Waits briefly for the discovery, so that a response that names a single broker does not give it another one's port. */
+    synchronized void await() {
+        Monitors.await(this, () -> running == null, UpstreamConnection.FAILOVER_TIMEOUT.toNanos());
+    }
+
+    synchronized void stop() {
+        if (running != null) {
+            running.close();
+            running = null;
+            notifyAll();
+        }
+    }
+}

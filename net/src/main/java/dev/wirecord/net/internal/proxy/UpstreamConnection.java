@@ -1,0 +1,141 @@
+package dev.wirecord.net.internal.proxy;
+
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.Transport;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** A connection to the first working one of a port's upstream addresses. One thread connects, and any may close. */
+final class UpstreamConnection implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(UpstreamConnection.class.getName());
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Short enough for a client to reach the next candidate before its own timeout. */
+    static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
+
+    private record Connected(Endpoint address, Transport transport, FrameInput frames) {}
+
+    private final ProxyPort port;
+    private final ProxiedCluster cluster;
+    private final @Nullable SSLContext tls;
+    private final Queue<Endpoint> candidates;
+    private volatile @Nullable Connected current;
+    private volatile boolean isClosed;
+
+    UpstreamConnection(ProxyPort port, ProxiedCluster cluster, @Nullable SSLContext tls) {
+        this.port = port;
+        this.cluster = cluster;
+        this.tls = tls;
+        this.candidates = new ArrayDeque<>(port.upstreams());
+    }
+
+    /** Connects to the next candidate that accepts a connection, and logs those that do not. */
+    void connect() throws IOException {
+        while (!isClosed && hasAlternative()) {
+            Endpoint address = candidates.remove();
+            try {
+                if (cluster.isOwn(address)) {
+                    throw new IOException("Cannot connect to " + address + ": it is a port of this proxy");
+                }
+                Transport transport =
+                        Dialer.dial(address, tls, Deadline.in(hasAlternative() ? FAILOVER_TIMEOUT : CONNECT_TIMEOUT));
+                current = new Connected(address, transport, FrameInput.responses(transport.in()));
+                if (isClosed) {
+                    transport.close();
+                }
+                return;
+            } catch (IOException e) {
+                LOG.log(Level.WARNING, e.getMessage());
+                port.demote(address);
+            }
+        }
+        throw new IOException("no upstream broker is reachable");
+    }
+
+    boolean hasAlternative() {
+        return !candidates.isEmpty();
+    }
+
+    /**
+     * Sends an ApiVersions request, the only one that is safe to repeat, to one candidate after another until one responds.
+     *
+     * @return empty if only the last candidate is left. It has not got the request, and is kept however slow it is
+     */
+    Optional<ByteBuffer> probe(ByteBuffer apiVersions) throws IOException {
+        while (hasAlternative()) {
+            try {
+                return Optional.of(call(apiVersions));
+            } catch (IOException | KafkaCodecException e) {
+                LOG.log(
+                        isClosed ? Level.DEBUG : Level.WARNING,
+                        "Broker " + this + " did not respond to ApiVersions, trying the next one: " + e.getMessage());
+                demote();
+                transport().close();
+                connect();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Sends a request and waits for its response, while no other request is in flight. */
+    ByteBuffer call(ByteBuffer request) throws IOException {
+        transport().setReadTimeout(FAILOVER_TIMEOUT);
+        transport().write(request);
+        if (!frames().next(ResponseFactory.LIMITS)) {
+            throw new EOFException("it closed the connection");
+        }
+        if (RequestId.peekResponse(frames().head()) != RequestId.peek(request).correlationId()) {
+            throw new ProtocolException("its response has the wrong correlation id");
+        }
+        ByteBuffer response = frames().whole();
+        transport().setReadTimeout(Duration.ZERO);
+        return response;
+    }
+
+    /** Makes later connections try the other candidates first. */
+    void demote() {
+        port.demote(connected().address());
+    }
+
+    Transport transport() {
+        return connected().transport();
+    }
+
+    FrameInput frames() {
+        return connected().frames();
+    }
+
+    private Connected connected() {
+        return Objects.requireNonNull(current, "not connected");
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        if (current != null) {
+            transport().close();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return connected().address().toString();
+    }
+}
