@@ -98,6 +98,7 @@ public final class KafkaProxy implements ScriptedBroker {
         return exchanges;
     }
 
+    /** Closes all connections, after forwarding the acks=0 requests that have arrived. That takes at most 5 seconds. */
     @Override
     public void close() {
         server.close();

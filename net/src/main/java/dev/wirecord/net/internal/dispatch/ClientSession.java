@@ -30,6 +30,7 @@ public final class ClientSession {
     private final OptionalInt brokerId;
     private final Optional<X509Certificate> certificate;
     private volatile @Nullable String principal;
+    private volatile boolean isDraining;
     private boolean isClosed;
 
     ClientSession(InetSocketAddress remoteAddress, OptionalInt brokerId, Optional<X509Certificate> certificate) {
@@ -60,7 +61,7 @@ public final class ClientSession {
      */
     public void pause(Duration delay) throws IOException {
         if (!delay.isZero()) {
-            await(() -> false, TimeUnit.NANOSECONDS.convert(delay));
+            await(this::isDraining, TimeUnit.NANOSECONDS.convert(delay));
         }
     }
 
@@ -85,6 +86,16 @@ public final class ClientSession {
 
     private synchronized void wake() {
         notifyAll();
+    }
+
+    /** Returns whether the owner is closing, and only forwards the acks=0 requests that it has received. */
+    public boolean isDraining() {
+        return isDraining;
+    }
+
+    void startDraining() {
+        isDraining = true;
+        wake();
     }
 
     synchronized void close() {

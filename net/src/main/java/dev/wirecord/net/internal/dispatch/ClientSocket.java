@@ -105,7 +105,12 @@ public final class ClientSocket {
     private void dispatch(ByteBuffer frame, Handler pipeline) throws IOException {
         Request request = new Request(
                 conversation.request(frame), session, dispatcher.responses().frames());
-        queue.add(request);
+        if (!queue.add(request)) {
+            conversation.abandon(request.exchange());
+            dispatcher.log().add(request.exchange());
+            dispatcher.log().finish(request.exchange());
+            return;
+        }
         transport.activity().setBusy(true);
         try {
             dispatcher.log().add(request.exchange());
@@ -162,8 +167,19 @@ public final class ClientSocket {
     }
 
     private void stop() {
-        queue.close();
+        queue.rejectRequests();
+        queue.discardResponses();
         session.close();
+    }
+
+    /**
+     * Handles only requests with acks=0 from now on, without delays, and ends the connection if none has arrived for a while.
+     * Call it repeatedly until {@link #serve} has returned.
+     */
+    public void drain(Duration idleTime) {
+        responder.discardResponses();
+        session.startDraining();
+        transport.shutdownInputIfIdle(idleTime);
     }
 
     /** Lets the calling thread, which serves only this connection, write the responses that it completes. */

@@ -93,13 +93,23 @@ final class Responder {
                 if (response instanceof Response.Close || request.isLast()) {
                     shutdown.run();
                 }
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (IOException e) {
+                // A client that is gone may have left requests with acks=0 behind.
+                transport.logFailure(e);
+                discardResponses();
+            } catch (RuntimeException | Error e) {
                 transport.abort(e);
             } finally {
                 dispatcher.log().finish(request.exchange());
                 queue.remove(ready);
             }
         }
+    }
+
+    /** Half-closes the connection, and sends nothing more. */
+    void discardResponses() {
+        queue.discardResponses();
+        transport.shutdownOutput();
     }
 
     /** Writes a response, and only then adds it to the exchange, which must not show one that was not sent. */

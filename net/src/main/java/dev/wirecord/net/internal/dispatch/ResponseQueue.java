@@ -32,7 +32,7 @@ final class ResponseQueue {
     private boolean hasSender;
     private @Nullable Request sending;
     private boolean acceptsRequests = true;
-    private boolean isClosed;
+    private boolean isDiscarding;
 
     ResponseQueue(int maxInFlight) {
         this.maxInFlight = maxInFlight;
@@ -40,7 +40,8 @@ final class ResponseQueue {
 
     /** Waits until another request may be handled, and returns false if none ever will be. */
     synchronized boolean awaitRoom() {
-        return Monitors.await(this, () -> !acceptsRequests || hasRoom(), Long.MAX_VALUE) && acceptsRequests;
+        return Monitors.await(this, () -> !acceptsRequests || isDiscarding || hasRoom(), Long.MAX_VALUE)
+                && acceptsRequests;
     }
 
     private boolean hasRoom() {
@@ -55,22 +56,29 @@ final class ResponseQueue {
         return acceptsRequests;
     }
 
-    synchronized void add(Request request) {
+    /** Adds a request, and returns false if it expects a response that would be discarded. */
+    synchronized boolean add(Request request) {
+        if (isDiscarding) {
+            return !request.exchange().expectsResponse();
+        }
         inFlight++;
         requestBytes += request.exchange().frame().remaining();
         if (request.exchange().expectsResponse()) {
             due.put(request, Optional.empty());
         }
+        return true;
     }
 
     /** Stores a response, and returns true if the caller has become the sender and must call {@link #next}. */
     synchronized boolean complete(Request request, Response response) {
-        if (isClosed) {
+        boolean isLast = response instanceof Response.Close || request.isLast();
+        if (isLast) {
+            rejectRequests();
+        }
+        if (isDiscarding) {
             return false;
         }
-        if (response instanceof Response.Close || request.isLast()) {
-            rejectRequests();
-        } else if (!request.exchange().expectsResponse()) {
+        if (!isLast && !request.exchange().expectsResponse()) {
             release(request);
             return false;
         }
@@ -85,7 +93,7 @@ final class ResponseQueue {
 
     /** Returns the next response to send, or null, after which the caller is no longer the sender. */
     synchronized @Nullable Ready next() {
-        Ready ready = isClosed ? null : oldestIfReady();
+        Ready ready = isDiscarding ? null : oldestIfReady();
         hasSender = ready != null;
         sending = ready == null ? null : ready.request();
         return ready;
@@ -124,15 +132,15 @@ final class ResponseQueue {
     /** Waits until the sender is done with the response to a request, and returns false if no more responses are sent. */
     synchronized boolean awaitSent(Request request) {
         return Monitors.await(
-                        this, () -> isClosed ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
-                && !isClosed;
+                        this, () -> isDiscarding ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
+                && !isDiscarding;
     }
 
     /** Waits until nothing is left to send, and returns false if no response was sent for the length of the timeout. */
     synchronized boolean awaitEmpty(Duration timeout) {
-        while (!isClosed && !due.isEmpty()) {
+        while (!isDiscarding && !due.isEmpty()) {
             long before = released;
-            if (!Monitors.await(this, () -> isClosed || released != before, timeout.toNanos())) {
+            if (!Monitors.await(this, () -> isDiscarding || released != before, timeout.toNanos())) {
                 return false;
             }
         }
@@ -149,9 +157,9 @@ final class ResponseQueue {
         notifyAll();
     }
 
-    /** Stops handing out responses, and wakes all waiting threads. */
-    synchronized void close() {
-        isClosed = true;
-        rejectRequests();
+    /** Stops handing out responses. Requests with acks=0 need none, and are still accepted. */
+    synchronized void discardResponses() {
+        isDiscarding = true;
+        notifyAll();
     }
 }

@@ -78,6 +78,15 @@ public final class ProxyPort {
         }
     }
 
+    /** Releases the port. Its connections stay open, unless they are silenced and so have nothing to forward. */
+    synchronized void stopAccepting() {
+        if (isSilent) {
+            close();
+        } else if (acceptor != null) {
+            acceptor.stopAccepting();
+        }
+    }
+
     /** Releases the port and closes its connections. */
     public synchronized void close() {
         change(false, Duration.ZERO);

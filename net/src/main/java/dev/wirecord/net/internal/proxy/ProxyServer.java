@@ -3,10 +3,14 @@ package dev.wirecord.net.internal.proxy;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
+import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Owns the ports and connections of a proxy. Thread-safe. */
 public final class ProxyServer {
+    private static final Logger LOG = System.getLogger(ProxyServer.class.getName());
+    private static final int DRAIN_POLL_MS = 10;
+
+    /** How long a connection must be quiet to count as drained, if its client does not close it. */
+    private static final Duration DRAIN_IDLE_TIME = Duration.ofMillis(100);
+
     private final Dispatcher dispatcher;
     private final ConnectionLimits limits;
     private final @Nullable SSLContext clusterTls;
@@ -68,13 +78,35 @@ public final class ProxyServer {
         }
     }
 
-    /** Closes all ports and connections. */
+    /** Drains the connections, and closes them and all ports. */
     public void close() {
         discovery.stop();
+        try {
+            drain();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         // No port can be opened from now on.
         dispatcher.threads().shutdown();
         cluster.ports().forEach(ProxyPort::close);
         connections.values().forEach(UpstreamConnection::close);
         dispatcher.close();
+    }
+
+    /** Forwards the acks=0 requests that have arrived: their producers consider them sent, and will not retry. */
+    private void drain() throws InterruptedException {
+        long start = System.nanoTime();
+        do {
+            connections.keySet().forEach(client -> client.drain(DRAIN_IDLE_TIME));
+            // The first pause also lets the ports accept the connections in their backlog.
+            Thread.sleep(DRAIN_POLL_MS);
+            cluster.ports().forEach(ProxyPort::stopAccepting);
+        } while (!connections.isEmpty() && System.nanoTime() - start < Upstream.FLUSH_TIMEOUT.toNanos());
+        if (!connections.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "Closing connections that are still busy after the drain timeout of "
+                            + Deadline.seconds(Upstream.FLUSH_TIMEOUT) + "; requests with acks=0 may be lost");
+        }
     }
 }

@@ -75,6 +75,10 @@ final class Upstream implements RuleChain.Terminal {
 
     @Override
     public CompletionStage<Response> handle(Request request) throws IOException {
+        if (request.session().isDraining() && request.exchange().expectsResponse()) {
+            // Its delay was cut short, and its client will retry.
+            return Response.none().now();
+        }
         if (VersionLimits.isTooNew(request.id())) {
             dispatcher.countUndecoded(request, null);
             return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion())
@@ -174,7 +178,7 @@ final class Upstream implements RuleChain.Terminal {
             return;
         }
         endOutput();
-        if (!awaitEndOfResponses()) {
+        if (!awaitEndOfResponses() && !dispatcher.threads().isShutdown()) {
             LOG.log(
                     Level.WARNING,
                     "Broker " + broker + " did not close its connection within the drain timeout of "

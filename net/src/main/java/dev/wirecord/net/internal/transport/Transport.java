@@ -91,12 +91,24 @@ public final class Transport {
         }
     }
 
+    /** Makes reads return the end of the stream, if everything that arrived has been read and nothing has moved for a while. */
+    public void shutdownInputIfIdle(Duration idleTime) {
+        close(() -> {
+            if (!socket.isInputShutdown()
+                    && socket.getInputStream().available() == 0
+                    && activity().idleTime().compareTo(idleTime) >= 0) {
+                socket.shutdownInput();
+            }
+        });
+    }
+
     /** Registers an action that wakes threads when the connection is closed. It must neither block nor throw. */
     public void onClose(Runnable action) {
         var unused = closed.thenRun(action);
     }
 
-    void logFailure(Throwable cause) {
+    /** Logs why a client's connection ends. */
+    public void logFailure(Throwable cause) {
         logFailure("Closed the connection from " + peer(), cause);
     }
 
