@@ -44,18 +44,19 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class KafkaConnection implements AutoCloseable {
 
-    private final InFlightRequests pipeline;
+    private final InFlightRequests inFlight;
     private final CodecRegistry registry;
-    private final List<ApiVersionRange> served;
+    private final List<ApiVersionRange> brokerVersions;
     private final NegotiatedVersions versions;
-    private final RequestSender caller;
+    private final RequestSender sender;
 
-    KafkaConnection(InFlightRequests pipeline, CodecRegistry registry, List<ApiVersionRange> served, String clientId) {
-        this.pipeline = pipeline;
+    KafkaConnection(
+            InFlightRequests inFlight, CodecRegistry registry, List<ApiVersionRange> brokerVersions, String clientId) {
+        this.inFlight = inFlight;
         this.registry = registry;
-        this.served = served;
-        this.versions = registry.negotiate(served);
-        this.caller = new RequestSender(pipeline, registry, clientId);
+        this.brokerVersions = brokerVersions;
+        this.versions = registry.negotiate(brokerVersions);
+        this.sender = new RequestSender(inFlight, registry, clientId);
     }
 
     /**
@@ -101,7 +102,7 @@ public final class KafkaConnection implements AutoCloseable {
         try {
             int version = versions.bestFor(request);
             requireResponse(request, response);
-            return caller.call(request, response, version);
+            return sender.call(request, response, version);
         } catch (KafkaCodecException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -117,7 +118,7 @@ public final class KafkaConnection implements AutoCloseable {
      */
     public CompletableFuture<ByteBuffer> sendFrame(ByteBuffer request) {
         try {
-            return caller.call(request);
+            return sender.call(request);
         } catch (KafkaCodecException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -125,7 +126,7 @@ public final class KafkaConnection implements AutoCloseable {
 
     /** The versions of the broker's APIs: as it says, or as {@link KafkaConnectionBuilder#versions} was told. */
     public List<ApiVersionRange> versions() {
-        return served;
+        return brokerVersions;
     }
 
     private void requireResponse(Object request, Class<?> response) {
@@ -141,6 +142,6 @@ public final class KafkaConnection implements AutoCloseable {
     /** Closes the connection and ends its threads. Requests that are open fail. */
     @Override
     public void close() {
-        pipeline.close();
+        inFlight.close();
     }
 }

@@ -32,7 +32,7 @@ public final class KafkaConnectionBuilder {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /** More than anybody waits, and little enough to be counted in nanoseconds. */
-    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(365);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final Endpoint broker;
     private String clientId = "wirecord";
@@ -78,7 +78,7 @@ public final class KafkaConnectionBuilder {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("A time limit is longer than " + timeout + ".");
         }
-        return timeout.compareTo(LONGEST_TIMEOUT) > 0 ? LONGEST_TIMEOUT : timeout;
+        return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     }
 
     /** The records that are sent and received; by default {@linkplain CodecRegistry#load() all that are found}. */
@@ -88,8 +88,8 @@ public final class KafkaConnectionBuilder {
     }
 
     /** What the broker serves. Without this it is asked. A range of one version makes requests use that version. */
-    public KafkaConnectionBuilder versions(List<ApiVersionRange> served) {
-        versions = List.copyOf(served);
+    public KafkaConnectionBuilder versions(List<ApiVersionRange> brokerVersions) {
+        versions = List.copyOf(brokerVersions);
         return this;
     }
 
@@ -125,13 +125,13 @@ public final class KafkaConnectionBuilder {
         CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;
         Deadline deadline = Deadline.in(connectTimeout);
         try {
-            InFlightRequests pipeline = InFlightRequests.start(broker, Dialer.dial(broker, tls, deadline));
+            InFlightRequests inFlight = InFlightRequests.start(broker, Dialer.dial(broker, tls, deadline));
             try {
-                List<ApiVersionRange> served = greet(pipeline, deadline);
-                pipeline.limit(requestTimeout);
-                return new KafkaConnection(pipeline, codecs, served, clientId);
+                List<ApiVersionRange> brokerVersions = handshake(inFlight, deadline);
+                inFlight.startTimer(requestTimeout);
+                return new KafkaConnection(inFlight, codecs, brokerVersions, clientId);
             } catch (IOException | RuntimeException e) {
-                pipeline.close();
+                inFlight.close();
                 throw e;
             }
         } catch (IOException e) {
@@ -139,12 +139,12 @@ public final class KafkaConnectionBuilder {
         }
     }
 
-    private List<ApiVersionRange> greet(InFlightRequests pipeline, Deadline deadline) throws IOException {
-        ClientHandshake login = ClientHandshake.first(pipeline, clientId, deadline);
-        List<ApiVersionRange> served = versions == null ? login.askVersions() : versions;
+    private List<ApiVersionRange> handshake(InFlightRequests inFlight, Deadline deadline) throws IOException {
+        ClientHandshake handshake = ClientHandshake.initial(inFlight, clientId, deadline);
+        List<ApiVersionRange> brokerVersions = versions == null ? handshake.fetchVersions() : versions;
         if (sasl != null) {
-            new Reauthenticator(pipeline, sasl, served, clientId, connectTimeout).begin(login);
+            new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout).begin(handshake);
         }
-        return served;
+        return brokerVersions;
     }
 }

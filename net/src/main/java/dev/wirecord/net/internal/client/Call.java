@@ -6,15 +6,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /**
- * A request whose answer somebody waits for.
+ * A request and the future of its response.
  *
- * @param <R> the record of the response
+ * @param <R> the response type
  */
 final class Call<R> {
 
     private final String request;
     private final Function<ByteBuffer, R> decoder;
-    private final SpinWait pace;
+    private final SpinWait spinWait;
     private final CompletableFuture<R> response = new Response();
     private long sentAt;
 
@@ -22,13 +22,13 @@ final class Call<R> {
 
         @Override
         public R join() {
-            pace.stayAwake(this);
+            spinWait.spin(this);
             return super.join();
         }
 
         @Override
         public R get() throws InterruptedException, ExecutionException {
-            pace.stayAwake(this);
+            spinWait.spin(this);
             return super.get();
         }
     }
@@ -37,12 +37,11 @@ final class Call<R> {
      * Creates a call.
      *
      * @param request the name of the request, for errors
-     * @param pace the broker's
-     * @param decoder makes the response of its frame
+     * @param decoder decodes the response frame
      */
-    Call(String request, SpinWait pace, Function<ByteBuffer, R> decoder) {
+    Call(String request, SpinWait spinWait, Function<ByteBuffer, R> decoder) {
         this.request = request;
-        this.pace = pace;
+        this.spinWait = spinWait;
         this.decoder = decoder;
     }
 
@@ -54,7 +53,7 @@ final class Call<R> {
         return response;
     }
 
-    /** When the call was made, as {@link System#nanoTime} tells it. */
+    /** Returns the {@link System#nanoTime} at which the call was made. */
     long sentAt() {
         return sentAt;
     }
@@ -63,17 +62,17 @@ final class Call<R> {
         sentAt = System.nanoTime();
     }
 
-    void answer(ByteBuffer frame) {
-        pace.answered(sentAt);
+    void complete(ByteBuffer frame) {
+        spinWait.recordResponse(sentAt);
         try {
             response.complete(decoder.apply(frame));
-        } catch (Throwable e) { // whatever it is, the caller must not wait for ever
+        } catch (Throwable e) { // whatever it is, the sender must not wait for ever
             response.completeExceptionally(e);
         }
     }
 
-    /** The request was written, and the broker says nothing to it. */
-    void finishUnanswered() {
+    /** Completes a Produce request with acks=0 after it was written. */
+    void completeWithoutResponse() {
         response.complete(null);
     }
 

@@ -30,7 +30,7 @@ import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
-/** What is said on a connection before its first call: which versions the broker has, and who the client is. */
+/** Negotiates API versions and authenticates with SASL, within a deadline. */
 public final class ClientHandshake {
 
     private static final Logger LOG = System.getLogger(ClientHandshake.class.getName());
@@ -39,41 +39,40 @@ public final class ClientHandshake {
 
     private static final String SOFTWARE = "wirecord";
 
-    /** The first whose tokens travel in SaslAuthenticate requests. */
+    /** The first version whose tokens are sent in SaslAuthenticate requests. */
     private static final int HANDSHAKE_VERSION = 1;
 
     private final Endpoint broker;
-    private final RequestSender caller;
+    private final RequestSender sender;
     private final Deadline deadline;
 
-    private ClientHandshake(
-            InFlightRequests pipeline, RequestSender.Sender sender, String clientId, Deadline deadline) {
-        this.broker = pipeline.broker();
-        this.caller = new RequestSender(pipeline, sender, REGISTRY, clientId);
+    private ClientHandshake(InFlightRequests inFlight, RequestSender.Route route, String clientId, Deadline deadline) {
+        this.broker = inFlight.broker();
+        this.sender = new RequestSender(inFlight, route, REGISTRY, clientId);
         this.deadline = deadline;
     }
 
-    /** The first login, before anything else is said. */
-    public static ClientHandshake first(InFlightRequests pipeline, String clientId, Deadline deadline) {
-        return new ClientHandshake(pipeline, pipeline::send, clientId, deadline);
+    /** Creates the handshake of a new connection. */
+    public static ClientHandshake initial(InFlightRequests inFlight, String clientId, Deadline deadline) {
+        return new ClientHandshake(inFlight, inFlight::send, clientId, deadline);
     }
 
-    /** A later one, between other calls. */
-    static ClientHandshake again(InFlightRequests pipeline, String clientId, Deadline deadline) {
-        return new ClientHandshake(pipeline, pipeline::sendFirst, clientId, deadline);
+    /** Creates a handshake whose requests overtake the queued ones. */
+    static ClientHandshake onWriterThread(InFlightRequests inFlight, String clientId, Deadline deadline) {
+        return new ClientHandshake(inFlight, inFlight::sendFirst, clientId, deadline);
     }
 
-    /** Asks in the newest version, and then once more in the newest that the broker has (KIP-511). */
-    public List<ApiVersionRange> askVersions() throws IOException {
+    /** Sends ApiVersions in the newest version, and retries in the broker's newest if that is rejected (KIP-511). */
+    public List<ApiVersionRange> fetchVersions() throws IOException {
         int newest = REGISTRY.codec(ApiVersionsRequest.class).versions().highest();
-        ApiVersionsResponse response = askVersions(newest);
+        ApiVersionsResponse response = fetchVersions(newest);
         if (response.errorCode() == KafkaError.UNSUPPORTED_VERSION.code()) {
             int theirs = ranges(response).stream()
                     .filter(range -> range.apiKey() == ApiKeys.API_VERSIONS)
                     .mapToInt(ApiVersionRange::highest)
                     .findFirst()
                     .orElse(0);
-            response = askVersions(Math.min(theirs, newest));
+            response = fetchVersions(Math.min(theirs, newest));
         }
         if (response.errorCode() != KafkaError.NONE.code()) {
             throw new IOException(broker + " does not say which versions it has: " + describe(response.errorCode()));
@@ -81,15 +80,15 @@ public final class ClientHandshake {
         return ranges(response);
     }
 
-    private ApiVersionsResponse askVersions(int version) throws IOException {
+    private ApiVersionsResponse fetchVersions(int version) throws IOException {
         ApiVersionsRequest request = new ApiVersionsRequestBuilder()
                 .clientSoftwareName(SOFTWARE)
                 .clientSoftwareVersion(softwareVersion())
                 .build();
-        return await(caller.call(request, ApiVersionsResponse.class, version));
+        return await(sender.call(request, ApiVersionsResponse.class, version));
     }
 
-    /** Brokers refuse an empty version. */
+    /** Returns a non-empty version, as brokers require. */
     private static String softwareVersion() {
         String version = ClientHandshake.class.getPackage().getImplementationVersion();
         return version == null ? "unknown" : version;
@@ -107,38 +106,40 @@ public final class ClientHandshake {
      * @return how long the broker lets the client stay; zero for as long as the connection lasts
      * @throws SaslException when the broker or the mechanism refuses
      */
-    Duration authenticate(SaslLogin credentials, List<ApiVersionRange> served) throws IOException {
-        SaslClient client = credentials.newClient(broker.host());
+    Duration authenticate(SaslLogin sasl, List<ApiVersionRange> brokerVersions) throws IOException {
+        SaslClient client = sasl.newClient(broker.host());
         if (client == null) {
-            // So says Sasl.createSaslClient.
+            // Sasl.createSaslClient returns null for an unknown mechanism.
             throw new SaslException("There is no client to log in at " + broker
                     + " with: no security provider of this JVM has the mechanism, or not with these properties.");
         }
         try {
-            return authenticate(client, served);
+            return authenticate(client, brokerVersions);
         } finally {
             dispose(client);
         }
     }
 
-    /** Lets a mechanism forget its secrets. */
+    /** Clears the secrets of a mechanism. */
     private static void dispose(SaslClient client) {
         try {
             client.dispose();
         } catch (SaslException e) {
-            LOG.log(Level.DEBUG, "cannot dispose of what was logged in with", e);
+            LOG.log(Level.DEBUG, "cannot dispose of the SASL client", e);
         }
     }
 
-    private Duration authenticate(SaslClient client, List<ApiVersionRange> served) throws IOException {
-        shakeHands(client.getMechanismName());
-        int version = REGISTRY.negotiate(served).find(ApiKeys.SASL_AUTHENTICATE).orElse(0);
+    private Duration authenticate(SaslClient client, List<ApiVersionRange> brokerVersions) throws IOException {
+        selectMechanism(client.getMechanismName());
+        int version = REGISTRY.negotiate(brokerVersions)
+                .find(ApiKeys.SASL_AUTHENTICATE)
+                .orElse(0);
         byte[] token = client.hasInitialResponse() ? client.evaluateChallenge(new byte[0]) : new byte[0];
         long lifetime = 0;
         while (token != null) {
-            SaslAuthenticateResponse answer = exchange(token, version);
-            lifetime = answer.sessionLifetimeMs();
-            token = client.isComplete() ? null : client.evaluateChallenge(bytes(answer.authBytes()));
+            SaslAuthenticateResponse response = exchange(token, version);
+            lifetime = response.sessionLifetimeMs();
+            token = client.isComplete() ? null : client.evaluateChallenge(bytes(response.authBytes()));
         }
         if (!client.isComplete()) {
             throw new SaslException("The login at " + broker + " ended before " + client.getMechanismName() + " did.");
@@ -146,9 +147,9 @@ public final class ClientHandshake {
         return Duration.ofMillis(lifetime);
     }
 
-    private void shakeHands(String mechanism) throws IOException {
+    private void selectMechanism(String mechanism) throws IOException {
         SaslHandshakeResponse response =
-                await(caller.call(new SaslHandshakeRequest(mechanism), SaslHandshakeResponse.class, HANDSHAKE_VERSION));
+                await(sender.call(new SaslHandshakeRequest(mechanism), SaslHandshakeResponse.class, HANDSHAKE_VERSION));
         if (response.errorCode() != KafkaError.NONE.code()) {
             String offer = response.mechanisms().isEmpty()
                     ? ""
@@ -159,7 +160,7 @@ public final class ClientHandshake {
     }
 
     private SaslAuthenticateResponse exchange(byte[] token, int version) throws IOException {
-        SaslAuthenticateResponse response = await(caller.call(
+        SaslAuthenticateResponse response = await(sender.call(
                 new SaslAuthenticateRequestBuilder()
                         .authBytes(ByteBuffer.wrap(token))
                         .build(),

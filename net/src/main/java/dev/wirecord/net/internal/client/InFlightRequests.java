@@ -27,20 +27,20 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that are open on one connection. One thread writes requests, one reads answers, and one watches the time, so a
- * broker that is slow to read never holds up a caller, and one that is silent is noticed whatever the others do. A caller
- * writes a small request itself when the broker has answered all others: the system takes it at once, and a change of threads
- * would cost as much time as the broker.
+ * The queued and in-flight requests of one connection. Thread-safe.
+ *
+ * <p>Separate threads write, read and enforce the request timeout, so a slow broker never blocks a caller. On an idle
+ * connection the caller writes a small request itself, because a thread switch costs as much as a local round trip.
  */
 public final class InFlightRequests {
 
-    private static final int SLICE = 1 << 16;
-    private static final long THREAD_END_MS = 1000;
+    private static final int WRITE_BUFFER_BYTES = 1 << 16;
+    private static final long JOIN_TIMEOUT_MS = 1000;
 
-    /** Less than any system's buffer for an idle connection has room for. */
-    private static final int SMALL = 4096;
+    /** Fits into the send buffer of any idle socket, so the write does not block. */
+    private static final int MAX_DIRECT_WRITE_BYTES = 4096;
 
-    /** How large an answer may be is for the request to say. */
+    /** Generous, because the request determines the size of its response. */
     public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
     private interface Work {
@@ -56,41 +56,41 @@ public final class InFlightRequests {
     }
 
     private final Endpoint broker;
-    private final Transport wire;
+    private final Transport transport;
     private final OutputStream out;
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final Conversation conversation = new Conversation();
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    /** The oldest first, which is the first to run out of time. */
-    private final Map<Exchange, Call<?>> open = new LinkedHashMap<>();
+    /** Oldest first, which is the order in which they time out. */
+    private final Map<Exchange, Call<?>> pending = new LinkedHashMap<>();
 
     private List<Exchange> unsent = new ArrayList<>();
 
-    /** Whether there was a request without an answer: nobody knows when the broker has read it. */
-    private boolean hasUnanswered;
+    /** After a request without a response, the send buffer is never known to be empty. */
+    private boolean hasSentAcksZero;
 
     private @Nullable IOException failure;
     private @Nullable Renewal renewal;
 
-    private InFlightRequests(Endpoint broker, Transport wire) throws IOException {
+    private InFlightRequests(Endpoint broker, Transport transport) throws IOException {
         this.broker = broker;
-        this.wire = wire;
-        this.out = new BufferedOutputStream(wire.out(), SLICE);
+        this.transport = transport;
+        this.out = new BufferedOutputStream(transport.out(), WRITE_BUFFER_BYTES);
     }
 
-    /** Starts to write and to read. */
-    public static InFlightRequests start(Endpoint broker, Transport wire) throws IOException {
-        InFlightRequests pipeline = new InFlightRequests(broker, wire);
-        pipeline.startThread("writer", pipeline::writeRequests);
-        pipeline.startThread("reader", pipeline::readResponses);
-        return pipeline;
+    /** Starts the writer and reader threads. */
+    public static InFlightRequests start(Endpoint broker, Transport transport) throws IOException {
+        InFlightRequests inFlight = new InFlightRequests(broker, transport);
+        inFlight.startThread("writer", inFlight::writeRequests);
+        inFlight.startThread("reader", inFlight::readResponses);
+        return inFlight;
     }
 
-    /** Gives requests a time limit, from the call to the answer. Until then whoever sends them watches the time. */
-    public void limit(Duration limit) {
-        startThread("timer", () -> watchTime(limit));
+    /** Starts to enforce the request timeout. The handshake before it has its own deadline. */
+    public void startTimer(Duration timeout) {
+        startThread("timer", () -> enforceTimeout(timeout));
     }
 
     synchronized void renewWith(Renewal newRenewal) {
@@ -132,10 +132,10 @@ public final class InFlightRequests {
 
     /** Queues a request, or returns it where the caller may write it itself. */
     private synchronized Optional<Exchange> enqueue(Call<?> call, ByteBuffer frame) throws IOException {
-        boolean isAlone = open.isEmpty() && renewal == null && frame.remaining() <= SMALL;
-        Exchange exchange = open(call, frame);
-        hasUnanswered |= !exchange.expectsResponse();
-        if (isAlone && !hasUnanswered) {
+        boolean isAlone = pending.isEmpty() && renewal == null && frame.remaining() <= MAX_DIRECT_WRITE_BYTES;
+        Exchange exchange = register(call, frame);
+        hasSentAcksZero |= !exchange.expectsResponse();
+        if (isAlone && !hasSentAcksZero) {
             return Optional.of(exchange);
         }
         unsent.add(exchange);
@@ -146,21 +146,21 @@ public final class InFlightRequests {
     /** Sends a request before those that are queued. Only for {@linkplain Renewal#run the thread that writes}. */
     <R> CompletableFuture<R> sendFirst(Call<R> call, ByteBuffer frame) {
         try {
-            write(List.of(open(call, frame)));
+            write(List.of(register(call, frame)));
         } catch (IOException e) {
             call.fail(e);
         }
         return call.response();
     }
 
-    /** Opens a call, or throws what has ended the connection. */
-    private synchronized Exchange open(Call<?> call, ByteBuffer frame) throws IOException {
+    /** Registers a call, or throws the failure that closed the connection. */
+    private synchronized Exchange register(Call<?> call, ByteBuffer frame) throws IOException {
         if (failure != null) {
             throw failure;
         }
         Exchange exchange = conversation.request(frame);
         call.start();
-        open.put(exchange, call);
+        pending.put(exchange, call);
         return exchange;
     }
 
@@ -187,7 +187,7 @@ public final class InFlightRequests {
         out.flush();
         for (Exchange exchange : exchanges) {
             if (!exchange.expectsResponse()) {
-                close(exchange).ifPresent(Call::finishUnanswered);
+                remove(exchange).ifPresent(Call::completeWithoutResponse);
             }
         }
     }
@@ -203,7 +203,7 @@ public final class InFlightRequests {
     }
 
     private void readResponses() throws IOException {
-        FrameInput frames = FrameInput.responses(wire.in());
+        FrameInput frames = FrameInput.responses(transport.in());
         if (!frames.next(LIMITS)) {
             throw new SSLException("it was closed before the first answer (does the port want TLS?)");
         }
@@ -211,40 +211,40 @@ public final class InFlightRequests {
             ByteBuffer frame = frames.whole();
             Exchange exchange = conversation.response(frame);
             conversation.answer(exchange, frame);
-            close(exchange).ifPresent(call -> call.answer(frame));
+            remove(exchange).ifPresent(call -> call.complete(frame));
         } while (frames.next(LIMITS));
         throw new EOFException(
                 "the broker closed it, as it does when a login is missing, a request cannot be read, or nothing"
                         + " was said for long");
     }
 
-    /** Takes an exchange off the open ones; it is none when the connection has ended meanwhile. */
-    private synchronized Optional<Call<?>> close(Exchange exchange) {
-        return Optional.ofNullable(open.remove(exchange));
+    /** Removes a pending call. Returns empty if the connection was closed meanwhile. */
+    private synchronized Optional<Call<?>> remove(Exchange exchange) {
+        return Optional.ofNullable(pending.remove(exchange));
     }
 
     /**
-     * Ends the connection when the oldest request has no answer in time: a broker answers in order, so all later ones would
-     * wait for it, too. Requests that are sent while this sleeps end later than the sleep.
+     * Closes the connection when the oldest request times out, since responses arrive in order. Requests that are sent
+     * during a sleep cannot time out before it ends.
      */
-    private void watchTime(Duration limit) throws InterruptedException {
-        long left = limit.toNanos();
+    private void enforceTimeout(Duration timeout) throws InterruptedException {
+        long left = timeout.toNanos();
         while (!ended.await(left, TimeUnit.NANOSECONDS)) {
             Optional<Call<?>> oldest = oldest();
-            left = limit.toNanos()
+            left = timeout.toNanos()
                     - oldest.map(call -> System.nanoTime() - call.sentAt()).orElse(0L);
             if (left <= 0) {
                 end(new SocketTimeoutException(broker + " did not answer "
-                        + oldest.orElseThrow().request() + " within " + Deadline.seconds(limit) + "."));
+                        + oldest.orElseThrow().request() + " within " + Deadline.seconds(timeout) + "."));
             }
         }
     }
 
     private synchronized Optional<Call<?>> oldest() {
-        return open.values().stream().findFirst();
+        return pending.values().stream().findFirst();
     }
 
-    /** Ends the connection and everything that is open; only the first cause counts. */
+    /** Closes the socket and fails all pending calls. Only the first cause counts. */
     public void end(IOException cause) {
         List<Call<?>> left;
         synchronized (this) {
@@ -252,23 +252,23 @@ public final class InFlightRequests {
                 return;
             }
             failure = cause;
-            left = List.copyOf(open.values());
-            open.clear();
+            left = List.copyOf(pending.values());
+            pending.clear();
             unsent.clear();
             notifyAll();
         }
         ended.countDown();
-        wire.close();
+        transport.close();
         left.forEach(call -> call.fail(cause));
     }
 
-    /** Ends the connection and waits for its threads, but not for what callers do on them. */
+    /** Closes the connection and joins its threads, with a timeout because they run user callbacks. */
     public void close() {
         end(new IOException("The connection to " + broker + " was closed by this side."));
         try {
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {
-                    thread.join(THREAD_END_MS);
+                    thread.join(JOIN_TIMEOUT_MS);
                 }
             }
         } catch (InterruptedException e) {

@@ -18,34 +18,34 @@ public final class Reauthenticator implements InFlightRequests.Renewal {
     /** Brokers refuse to renew a session again any sooner. */
     private static final long BETWEEN_RENEWALS_MS = 1000;
 
-    private final InFlightRequests pipeline;
-    private final SaslLogin credentials;
-    private final List<ApiVersionRange> served;
+    private final InFlightRequests inFlight;
+    private final SaslLogin sasl;
+    private final List<ApiVersionRange> brokerVersions;
     private final String clientId;
-    private final Duration loginTimeout;
+    private final Duration timeout;
     private long start;
     private Duration used = Duration.ZERO;
     private boolean isRenewed;
     private long renewedAt;
 
     public Reauthenticator(
-            InFlightRequests pipeline,
-            SaslLogin credentials,
-            List<ApiVersionRange> served,
+            InFlightRequests inFlight,
+            SaslLogin sasl,
+            List<ApiVersionRange> brokerVersions,
             String clientId,
-            Duration loginTimeout) {
-        this.pipeline = pipeline;
-        this.credentials = credentials;
-        this.served = served;
+            Duration timeout) {
+        this.inFlight = inFlight;
+        this.sasl = sasl;
+        this.brokerVersions = brokerVersions;
         this.clientId = clientId;
-        this.loginTimeout = loginTimeout;
+        this.timeout = timeout;
     }
 
     /** Logs in for the first time, and from then on whenever a request would come too late. */
-    public void begin(ClientHandshake login) throws IOException {
-        logIn(login);
+    public void begin(ClientHandshake handshake) throws IOException {
+        authenticate(handshake);
         if (!used.isZero()) {
-            pipeline.renewWith(this);
+            inFlight.renewWith(this);
         }
     }
 
@@ -59,7 +59,7 @@ public final class Reauthenticator implements InFlightRequests.Renewal {
         if (isRenewed) {
             awaitInterval();
         }
-        logIn(ClientHandshake.again(pipeline, clientId, Deadline.in(loginTimeout)));
+        authenticate(ClientHandshake.onWriterThread(inFlight, clientId, Deadline.in(timeout)));
         renewedAt = System.nanoTime();
         isRenewed = true;
     }
@@ -78,10 +78,10 @@ public final class Reauthenticator implements InFlightRequests.Renewal {
         }
     }
 
-    private void logIn(ClientHandshake login) throws IOException {
+    private void authenticate(ClientHandshake handshake) throws IOException {
         // Counted from before the broker does, which begins when it lets the client in.
         start = System.nanoTime();
         used = Duration.ofMillis(
-                (long) (USED * login.authenticate(credentials, served).toMillis()));
+                (long) (USED * handshake.authenticate(sasl, brokerVersions).toMillis()));
     }
 }

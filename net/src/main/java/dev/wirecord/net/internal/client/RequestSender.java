@@ -11,11 +11,11 @@ import dev.wirecord.io.ReadProfile;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes frames of requests, and responses of the frames that answer them. */
+/** Encodes requests and decodes their responses. Thread-safe. */
 public final class RequestSender {
 
-    /** A way for requests to the broker. */
-    public interface Sender {
+    /** Sends a frame, either in order or ahead of the queue. */
+    interface Route {
         <R> CompletableFuture<R> send(Call<R> call, ByteBuffer frame);
     }
 
@@ -23,20 +23,20 @@ public final class RequestSender {
     private static final int RESPONSE_CORRELATION_AT = SIZE_AT + Integer.BYTES;
     private static final int REQUEST_CORRELATION_AT = RESPONSE_CORRELATION_AT + 2 * Short.BYTES;
 
-    private final InFlightRequests pipeline;
-    private final Sender sender;
+    private final InFlightRequests inFlight;
+    private final Route route;
     private final CodecRegistry registry;
     private final Frames frames;
     private final String clientId;
-    private final SpinWait pace = new SpinWait();
+    private final SpinWait spinWait = new SpinWait();
 
-    public RequestSender(InFlightRequests pipeline, CodecRegistry registry, String clientId) {
-        this(pipeline, pipeline::send, registry, clientId);
+    public RequestSender(InFlightRequests inFlight, CodecRegistry registry, String clientId) {
+        this(inFlight, inFlight::send, registry, clientId);
     }
 
-    public RequestSender(InFlightRequests pipeline, Sender sender, CodecRegistry registry, String clientId) {
-        this.pipeline = pipeline;
-        this.sender = sender;
+    RequestSender(InFlightRequests inFlight, Route route, CodecRegistry registry, String clientId) {
+        this.inFlight = inFlight;
+        this.route = route;
         this.registry = registry;
         this.frames = new Frames(registry, ReadProfile.KAFKA, InFlightRequests.LIMITS);
         this.clientId = clientId;
@@ -51,20 +51,20 @@ public final class RequestSender {
     public <R> CompletableFuture<R> call(Object request, Class<R> responseType, int version) {
         MessageCodec<?> codec = registry.codec(request.getClass());
         int apiKey = codec.apiKey();
-        RequestHeader header = new RequestHeader(apiKey, version, pipeline.nextCorrelationId(), clientId);
+        RequestHeader header = new RequestHeader(apiKey, version, inFlight.nextCorrelationId(), clientId);
         ByteBuffer frame = ByteBuffer.wrap(frames.encodeRequest(header, request));
         Call<R> call = new Call<>(
                 codec.name(),
-                pace,
-                answer -> responseType.cast(
-                        frames.decodeResponse(answer, apiKey, version).body()));
-        return sender.send(call, frame);
+                spinWait,
+                response -> responseType.cast(
+                        frames.decodeResponse(response, apiKey, version).body()));
+        return route.send(call, frame);
     }
 
     /**
-     * Sends a request that is a frame already.
+     * Sends an encoded request.
      *
-     * @throws MalformedMessageException when it is none, which would end the connection for all others
+     * @throws MalformedMessageException if the frame is malformed, which would close the connection for all requests
      */
     public CompletableFuture<ByteBuffer> call(ByteBuffer request) {
         RequestId id = RequestId.peek(request);
@@ -75,9 +75,10 @@ public final class RequestSender {
         if (size != frame.remaining() - Integer.BYTES) {
             throw new MalformedMessageException("a frame that says it has " + size + " bytes", 0, frame.remaining());
         }
-        frame.putInt(REQUEST_CORRELATION_AT, pipeline.nextCorrelationId());
+        frame.putInt(REQUEST_CORRELATION_AT, inFlight.nextCorrelationId());
         String name = registry.api(id.apiKey()).map(Api::name).orElse("API key " + id.apiKey());
-        return sender.send(
-                new Call<>(name, pace, answer -> answer.putInt(RESPONSE_CORRELATION_AT, id.correlationId())), frame);
+        return route.send(
+                new Call<>(name, spinWait, response -> response.putInt(RESPONSE_CORRELATION_AT, id.correlationId())),
+                frame);
     }
 }

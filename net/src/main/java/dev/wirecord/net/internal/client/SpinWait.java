@@ -3,27 +3,27 @@ package dev.wirecord.net.internal.client;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How soon a broker answers. One on the same machine takes less time than the system needs to wake a thread, so whoever waits for
- * it stays awake for a moment.
+ * Spins briefly before a caller blocks. A broker on the same machine responds faster than the operating system wakes a
+ * thread.
  */
 final class SpinWait {
 
-    private static final long MOMENT_NANOS = 100_000;
+    private static final long MAX_SPIN_NANOS = 100_000;
 
-    private volatile boolean isQuick;
+    private volatile boolean isFast;
 
-    /** Notes an answer. */
-    void answered(long sentAt) {
-        boolean wasQuick = System.nanoTime() - sentAt < MOMENT_NANOS;
-        if (isQuick != wasQuick) {
-            isQuick = wasQuick;
+    /** Records the latency of a response. */
+    void recordResponse(long sentAt) {
+        boolean wasFast = System.nanoTime() - sentAt < MAX_SPIN_NANOS;
+        if (isFast != wasFast) {
+            isFast = wasFast;
         }
     }
 
-    /** Returns when the response is there, or after a moment; at once where answers take longer. */
-    void stayAwake(CompletableFuture<?> response) {
+    /** Spins until the response arrives or the limit is reached, unless the last response was slow. */
+    void spin(CompletableFuture<?> response) {
         long start = System.nanoTime();
-        while (isQuick && !response.isDone() && System.nanoTime() - start < MOMENT_NANOS) {
+        while (isFast && !response.isDone() && System.nanoTime() - start < MAX_SPIN_NANOS) {
             Thread.onSpinWait();
         }
     }
