@@ -12,12 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import javax.security.sasl.AuthenticationException;
-import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /** SCRAM as Kafka has it: passwords as they are, and limits for the iterations. */
-final class KafkaScramClient extends Mechanism implements SaslClient {
+final class KafkaScramClient extends ClientMechanism {
 
     private static final int CHALLENGE_PARTS = 3;
 
@@ -34,16 +33,6 @@ final class KafkaScramClient extends Mechanism implements SaslClient {
         this.user = user;
         this.password = password;
         this.nonce = nonce;
-    }
-
-    @Override
-    public boolean hasInitialResponse() {
-        return true;
-    }
-
-    @Override
-    public byte @Nullable [] evaluateChallenge(byte[] challenge) throws SaslException {
-        return step(challenge);
     }
 
     @Override

@@ -6,12 +6,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.security.sasl.AuthenticationException;
-import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /** RFC 7628. */
-final class OAuthBearerClient extends Mechanism implements SaslClient {
+final class OAuthBearerClient extends ClientMechanism {
 
     /** RFC 6750. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
@@ -24,16 +23,6 @@ final class OAuthBearerClient extends Mechanism implements SaslClient {
     OAuthBearerClient(Supplier<String> token) {
         super("OAUTHBEARER");
         this.token = token;
-    }
-
-    @Override
-    public boolean hasInitialResponse() {
-        return true;
-    }
-
-    @Override
-    public byte @Nullable [] evaluateChallenge(byte[] challenge) throws SaslException {
-        return step(challenge);
     }
 
     @Override

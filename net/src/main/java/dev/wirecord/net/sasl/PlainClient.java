@@ -1,12 +1,9 @@
 package dev.wirecord.net.sasl;
 
 import java.nio.charset.StandardCharsets;
-import javax.security.sasl.SaslClient;
-import javax.security.sasl.SaslException;
-import org.jspecify.annotations.Nullable;
 
 /** RFC 4616. The JDK's own client is there only if the installed security providers have it. */
-final class PlainClient extends Mechanism implements SaslClient {
+final class PlainClient extends ClientMechanism {
 
     private final String user;
     private final String password;
@@ -15,16 +12,6 @@ final class PlainClient extends Mechanism implements SaslClient {
         super("PLAIN");
         this.user = user;
         this.password = password;
-    }
-
-    @Override
-    public boolean hasInitialResponse() {
-        return true;
-    }
-
-    @Override
-    public byte @Nullable [] evaluateChallenge(byte[] challenge) throws SaslException {
-        return step(challenge);
     }
 
     @Override
