@@ -1,52 +1,83 @@
 package dev.wirecord.net.internal.transport;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where a broker is reached.
+ * The address of a broker.
  *
- * @param host a name or an address, IPv6 without brackets
- * @param port its port
+ * @param host a host name or IP address, IPv6 without brackets
+ * @param port the TCP port
  */
 public record Endpoint(String host, int port) {
 
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern LISTENER_NAME = Pattern.compile("^[\\w.%-]*://");
+    private static final Pattern BRACKETS = Pattern.compile("^\\[|]$");
+    private static final Pattern IPV6 = Pattern.compile("(\\p{XDigit}*:){2,8}[\\p{XDigit}.]*(%[\\w.-]+)?");
+
     /**
-     * Reads {@code host:port}.
+     * Parses a {@code bootstrap.servers} value that has exactly one address.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is invalid or has several
      */
     public static Endpoint parse(String text) {
-        int colon = text.lastIndexOf(':');
-        String host = colon < 0 ? "" : text.substring(0, colon);
-        boolean isBracketed = host.startsWith("[") && host.endsWith("]");
-        try {
-            int port = Integer.parseInt(text.substring(colon + 1));
-            if (!host.isEmpty() && port > 0 && port < 1 << 16 && (isBracketed || !host.contains(":"))) {
-                return new Endpoint(isBracketed ? host.substring(1, host.length() - 1) : host, port);
-            }
-        } catch (NumberFormatException e) {
-            // Falls through to the same refusal.
+        List<Endpoint> all = parseAll(text);
+        if (all.size() > 1) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is more than one address. Write that of a single broker.");
         }
-        throw new IllegalArgumentException("\"" + text + "\" is "
-                + (text.contains(",")
-                        ? "more than one address. Write that of a single broker."
-                        : "not an address. Write it as in \"localhost:9092\"."));
+        return all.get(0);
     }
 
     /**
-     * Reads addresses with commas between them, as {@code bootstrap.servers} has them.
+     * Parses a {@code bootstrap.servers} value. Ignores listener names, whitespace around entries and empty entries.
      *
-     * @throws IllegalArgumentException when one is none
+     * @throws IllegalArgumentException if an address is invalid or there is none
      */
     public static List<Endpoint> parseAll(String text) {
-        return Stream.of(text.split(",", -1))
+        List<Endpoint> all = Stream.of(text.split(",", -1))
                 .map(String::strip)
-                .map(Endpoint::parse)
+                .filter(entry -> !entry.isEmpty())
+                .map(Endpoint::parseEntry)
                 .toList();
+        if (all.isEmpty()) {
+            throw invalid(text);
+        }
+        return all;
     }
 
-    /** The address as clients take it. */
+    private static Endpoint parseEntry(String entry) {
+        String address = LISTENER_NAME.matcher(entry).replaceFirst("");
+        int colon = address.lastIndexOf(':');
+        int port = colon < 0 ? -1 : parsePort(address.substring(colon + 1));
+        if (port < 0 || port > MAX_PORT) {
+            throw invalid(entry);
+        }
+        String written = address.substring(0, colon);
+        boolean isBracketed = written.startsWith("[") && written.endsWith("]");
+        String host = BRACKETS.matcher(written).replaceAll("");
+        if (host.contains(":") && !isBracketed && !IPV6.matcher(host).matches()) {
+            throw invalid(entry);
+        }
+        // kafka-clients resolves an empty host to the loopback address.
+        return new Endpoint(host.isEmpty() ? "localhost" : host, port);
+    }
+
+    private static int parsePort(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    private static IllegalArgumentException invalid(String text) {
+        return new IllegalArgumentException("\"" + text + "\" is not an address. Write it as in \"localhost:9092\".");
+    }
+
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
