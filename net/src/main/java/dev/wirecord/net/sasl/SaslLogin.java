@@ -3,6 +3,7 @@ package dev.wirecord.net.sasl;
 import com.ongres.scram.common.ScramFunctions;
 import com.ongres.scram.common.ScramMechanism;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslClient;
@@ -67,13 +68,25 @@ public interface SaslLogin {
     }
 
     /**
-     * OAUTHBEARER: the broker is sent a token, so use it with TLS.
+     * Authenticates with OAUTHBEARER. Use it with TLS, because anyone who reads the token can use it.
      *
-     * @param token is asked at each login, on the thread that logs in, and returns a token that has not expired. What it
-     *     throws ends the login
+     * @param token returns an unexpired token. It is called for each authentication, on the authenticating thread, and
+     *     needs its own timeout if it can block. An exception fails the authentication
      */
     static SaslLogin oauthBearer(Supplier<String> token) {
+        return oauthBearer(token, Map.of());
+    }
+
+    /**
+     * Authenticates like {@link #oauthBearer(Supplier)}, and sends SASL extensions with the token (KIP-342).
+     *
+     * @param extensions names and values, such as {@code logicalCluster}; the map is copied
+     * @throws IllegalArgumentException if a name is {@code auth} or not ASCII letters, or a value is empty or has characters
+     *     other than printable ASCII, tab, CR and LF
+     */
+    static SaslLogin oauthBearer(Supplier<String> token, Map<String, String> extensions) {
         Objects.requireNonNull(token, "token");
-        return host -> new OAuthBearerClient(token);
+        String encoded = OAuthBearerClient.encodeExtensions(extensions);
+        return host -> new OAuthBearerClient(token, encoded);
     }
 }

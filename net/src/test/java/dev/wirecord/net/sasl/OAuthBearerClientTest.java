@@ -19,10 +19,14 @@ import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.auth.SaslExtensions;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerExtensionsValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
+import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerClientInitialResponse;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClient;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 import org.junit.jupiter.api.Test;
@@ -50,8 +54,11 @@ class OAuthBearerClientTest {
         SaslLogin login = SaslLogin.oauthBearer(tokens::next);
 
         SaslClient first = login.newClient("localhost");
-        SaslException refusal = assertThrows(
-                AuthenticationException.class, () -> Logins.run(first, new OAuthBearerSaslServer(new Broker())));
+        // Kafka's server throws this only after the client has acknowledged the error challenge.
+        SaslAuthenticationException failure = assertThrows(
+                SaslAuthenticationException.class, () -> Logins.run(first, new OAuthBearerSaslServer(new Broker())));
+        assertTrue(failure.toString().contains("invalid_token"), failure.toString());
+        SaslException refusal = assertThrows(AuthenticationException.class, () -> first.evaluateChallenge(new byte[0]));
         assertEquals("The broker refuses the token: status invalid_token, scope kafka.", refusal.getMessage());
         assertFalse(first.isComplete());
 
@@ -66,8 +73,9 @@ class OAuthBearerClientTest {
     void aRefusalWithoutAReasonIsOneToo() throws Exception {
         SaslClient client = SaslLogin.oauthBearer(() -> TOKEN).newClient("localhost");
         client.evaluateChallenge(new byte[0]);
+        assertArrayEquals(new byte[] {1}, client.evaluateChallenge("no".getBytes(UTF_8)));
         SaslException refusal =
-                assertThrows(AuthenticationException.class, () -> client.evaluateChallenge("no".getBytes(UTF_8)));
+                assertThrows(AuthenticationException.class, () -> client.evaluateChallenge(new byte[0]));
         assertEquals("The broker refuses the token: it does not say why.", refusal.getMessage());
     }
 
@@ -93,6 +101,34 @@ class OAuthBearerClientTest {
         assertSame(cause, refusal.getCause());
     }
 
+    @Test
+    void kafkasServerReceivesExtensions() throws Exception {
+        Map<String, String> extensions = Map.of("logicalCluster", "lkc-1", "pool", "a=b, c\t~");
+        SaslServer server = new OAuthBearerSaslServer(new Broker());
+        Logins.run(SaslLogin.oauthBearer(() -> TOKEN, extensions).newClient("localhost"), server);
+        extensions.forEach((name, value) -> assertEquals(value, server.getNegotiatedProperty(name)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auth=secret", "=secret", "secret1=x", "a=", "a=secret\1b=c", "a=secreté"})
+    void rejectsTheExtensionsThatKafkaRejects(String pair) {
+        String[] parts = pair.split("=", 2);
+        Map<String, String> extensions = Map.of(parts[0], parts[1]);
+        assertThrows(
+                SaslException.class,
+                () -> OAuthBearerClientInitialResponse.validateExtensions(new SaslExtensions(extensions)));
+        String error = assertThrows(
+                        IllegalArgumentException.class, () -> SaslLogin.oauthBearer(() -> TOKEN, extensions))
+                .toString();
+        assertTrue(
+                error.contains(
+                        parts[0].equals("a")
+                                ? "extension a must have a non-empty value"
+                                : "names must consist of ASCII letters"),
+                error);
+        assertFalse(error.contains("secret"), error);
+    }
+
     /** Has the token, and takes no other. */
     private static final class Broker implements AuthenticateCallbackHandler, OAuthBearerToken {
 
@@ -106,6 +142,8 @@ class OAuthBearerClientTest {
                 } else {
                     server.error("invalid_token", "kafka", null);
                 }
+            } else if (callbacks[0] instanceof OAuthBearerExtensionsValidatorCallback extensions) {
+                extensions.inputExtensions().map().keySet().forEach(extensions::valid);
             } else {
                 throw new UnsupportedCallbackException(callbacks[0]);
             }

@@ -12,6 +12,7 @@ import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.DeferredSaslFailure;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
@@ -115,6 +116,11 @@ public final class ClientHandshake {
         }
         try {
             return authenticate(client, brokerVersions);
+        } catch (IOException e) {
+            if (client instanceof DeferredSaslFailure deferred) {
+                deferred.throwIfRejected();
+            }
+            throw e;
         } finally {
             dispose(client);
         }
