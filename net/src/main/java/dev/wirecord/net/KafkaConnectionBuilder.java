@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.client.Reauthenticator;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ public final class KafkaConnectionBuilder {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** More than anybody waits, and little enough to be counted in nanoseconds. */
+    /** Longer timeouts are capped, so that sums of nanoseconds cannot overflow. */
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final Endpoint broker;
@@ -54,9 +55,10 @@ public final class KafkaConnectionBuilder {
     }
 
     /**
-     * How long {@link #open} may take, TLS and login included; 30 seconds by default.
+     * Sets the timeout of {@link #open}: DNS lookup, TCP, TLS, ApiVersions and authentication together. The addresses of a
+     * host share it. It also applies to each re-authentication. The default is 30 seconds.
      *
-     * @throws IllegalArgumentException when that is no time
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     public KafkaConnectionBuilder connectTimeout(Duration timeout) {
         connectTimeout = requirePositive(timeout);
@@ -76,7 +78,7 @@ public final class KafkaConnectionBuilder {
 
     private static Duration requirePositive(Duration timeout) {
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("A time limit is longer than " + timeout + ".");
+            throw new IllegalArgumentException("timeout must be positive, but was " + timeout);
         }
         return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     }
@@ -125,26 +127,31 @@ public final class KafkaConnectionBuilder {
         CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;
         Deadline deadline = Deadline.in(connectTimeout);
         try {
-            InFlightRequests inFlight = InFlightRequests.start(broker, Dialer.dial(broker, tls, deadline));
-            try {
-                List<ApiVersionRange> brokerVersions = handshake(inFlight, deadline);
-                inFlight.startTimer(requestTimeout);
-                return new KafkaConnection(inFlight, codecs, brokerVersions, clientId);
-            } catch (IOException | RuntimeException e) {
-                inFlight.close();
-                throw e;
-            }
+            return Dialer.dial(
+                    broker, tls, deadline, (transport, attempt) -> handshake(transport, codecs, attempt, deadline));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
-    private List<ApiVersionRange> handshake(InFlightRequests inFlight, Deadline deadline) throws IOException {
-        ClientHandshake handshake = ClientHandshake.initial(inFlight, clientId, deadline);
-        List<ApiVersionRange> brokerVersions = versions == null ? handshake.fetchVersions() : versions;
-        if (sasl != null) {
-            new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout).begin(handshake);
+    private KafkaConnection handshake(Transport transport, CodecRegistry codecs, Deadline attempt, Deadline overall)
+            throws IOException {
+        InFlightRequests inFlight = InFlightRequests.start(broker, transport, tls != null);
+        try {
+            List<ApiVersionRange> brokerVersions = versions == null
+                    ? ClientHandshake.initial(inFlight, clientId, attempt).fetchVersions()
+                    : versions;
+            if (sasl != null) {
+                // An address that has responded to ApiVersions works, so it gets all the remaining time.
+                Deadline deadline = versions == null ? overall : attempt;
+                new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout)
+                        .begin(ClientHandshake.initial(inFlight, clientId, deadline));
+            }
+            inFlight.startTimer(requestTimeout);
+            return new KafkaConnection(inFlight, codecs, brokerVersions, clientId);
+        } catch (Throwable e) {
+            inFlight.close();
+            throw e;
         }
-        return brokerVersions;
     }
 }

@@ -162,6 +162,34 @@ class KafkaConnectionFailureTest {
     }
 
     @Test
+    void connectTimeoutStopsATricklingTlsHandshake() throws Exception {
+        try (StubBroker stub = StubBroker.start(peer -> {
+            // The header of a handshake record of 4096 bytes, which never ends.
+            peer.write(HexFormat.of().parseHex("1603031000"));
+            for (int i = 0; i < 500; i++) {
+                peer.write(new byte[1]);
+                Thread.sleep(20);
+            }
+        })) {
+            KafkaConnectionBuilder connection = KafkaConnection.to(stub.address())
+                    .tls(SSLContext.getDefault())
+                    .connectTimeout(SHORT);
+            assertInstanceOf(
+                    SocketTimeoutException.class,
+                    assertThrows(UncheckedIOException.class, connection::open).getCause());
+        }
+    }
+
+    @Test
+    void timeoutsMustBePositive() {
+        KafkaConnectionBuilder builder = KafkaConnection.to("localhost:9092");
+        assertEquals(
+                "timeout must be positive, but was PT0S",
+                assertThrows(IllegalArgumentException.class, () -> builder.connectTimeout(Duration.ZERO))
+                        .getMessage());
+    }
+
+    @Test
     void aClosedPortIsNamed() throws Exception {
         ServerSocket gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         gone.close();

@@ -33,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -77,7 +78,13 @@ class KafkaConnectionTest {
     static void startBroker() throws Exception {
         certificate = TestCertificate.create(folder);
         secure = SecureListeners.choose();
-        kafka = KafkaBroker.start(secure.settings(certificate));
+        Map<String, String> config = new HashMap<>(secure.settings(certificate));
+        config.put("listener.name.ssl.ssl.client.auth", "required");
+        config.put(
+                "listener.name.ssl.ssl.truststore.location",
+                certificate.keyStore().toString());
+        config.put("listener.name.ssl.ssl.truststore.password", TestCertificate.PASSWORD);
+        kafka = KafkaBroker.start(config);
         broker = KafkaConnection.open(kafka.bootstrapServers());
         SecureListeners.addScramUser(broker);
     }
@@ -213,8 +220,9 @@ class KafkaConnectionTest {
     @Test
     void tlsChecksTheBroker() throws Exception {
         SSLContext trust = certificate.trust();
-        try (KafkaConnection connection =
-                KafkaConnection.to(secure.tls()).tls(trust).open()) {
+        try (KafkaConnection connection = KafkaConnection.to("SSL://" + secure.tls())
+                .tls(certificate.identity())
+                .open()) {
             assertEquals(0, connection.send(ALL).join().errorCode());
         }
         String otherHost = secure.tls().replace("127.0.0.1", "localhost");
@@ -228,7 +236,34 @@ class KafkaConnectionTest {
                 SSLException.class,
                 "does the port speak TLS?",
                 KafkaConnection.to(kafka.bootstrapServers()).tls(trust));
-        assertRefused(Exception.class, "the port speaks TLS", KafkaConnection.to(secure.tls()));
+        assertRefused(SSLException.class, "the port speaks TLS", KafkaConnection.to(secure.tls()));
+    }
+
+    @Test
+    void aMissingClientCertificateIsAnSslException() throws Exception {
+        SSLContext trust = certificate.trust();
+        try (KafkaServer server = KafkaServer.builder()
+                .tls(certificate.identity())
+                .requireClientCertificates()
+                .start()) {
+            // The alert races with the first write.
+            for (int i = 0; i < 10; i++) {
+                for (String address : List.of(secure.tls(), server.address())) {
+                    assertRefused(
+                            SSLException.class,
+                            address,
+                            KafkaConnection.to(address).tls(trust));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aRejectedTokenIsReportedWithItsStatus() {
+        assertRefused(
+                AuthenticationException.class,
+                "status invalid_token",
+                KafkaConnection.to(secure.sasl()).sasl(SaslLogin.oauthBearer(() -> "secret", Map.of("cluster", "a"))));
     }
 
     @Test

@@ -17,7 +17,6 @@ import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -25,8 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -192,17 +189,12 @@ public final class ClientHandshake {
 
     private <R> R await(CompletableFuture<R> response) throws IOException {
         try {
-            return response.get(deadline.millisLeft(broker), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw deadline.isOver(broker);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted while connecting to " + broker + ".");
+            return deadline.await(response, broker);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw cause;
             }
-            throw new IOException("The answer of " + broker + " cannot be read: " + e.getMessage(), e);
+            throw new IOException("Cannot decode the response from " + broker + ": " + e.getMessage(), e);
         }
     }
 }

@@ -8,7 +8,6 @@ import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +56,7 @@ public final class InFlightRequests {
     private final Endpoint broker;
     private final Transport transport;
     private final OutputStream out;
+    private final ConnectionErrors errors;
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final Conversation conversation = new Conversation();
     private final List<Thread> threads = new ArrayList<>();
@@ -74,15 +73,16 @@ public final class InFlightRequests {
     private @Nullable IOException failure;
     private @Nullable Renewal renewal;
 
-    private InFlightRequests(Endpoint broker, Transport transport) throws IOException {
+    private InFlightRequests(Endpoint broker, Transport transport, boolean usesTls) throws IOException {
         this.broker = broker;
         this.transport = transport;
+        this.errors = new ConnectionErrors(broker, usesTls);
         this.out = new BufferedOutputStream(transport.out(), WRITE_BUFFER_BYTES);
     }
 
     /** Starts the writer and reader threads. */
-    public static InFlightRequests start(Endpoint broker, Transport transport) throws IOException {
-        InFlightRequests inFlight = new InFlightRequests(broker, transport);
+    public static InFlightRequests start(Endpoint broker, Transport transport, boolean usesTls) throws IOException {
+        InFlightRequests inFlight = new InFlightRequests(broker, transport, usesTls);
         inFlight.startThread("writer", inFlight::writeRequests);
         inFlight.startThread("reader", inFlight::readResponses);
         return inFlight;
@@ -107,8 +107,8 @@ public final class InFlightRequests {
     private void run(Work work) {
         try {
             work.run();
-        } catch (Throwable e) { // also an error, after which nobody else would end the calls
-            end(new IOException("The connection to " + broker + " was lost: " + e.getMessage(), e));
+        } catch (Throwable e) { // after an Error, too, the pending calls must fail
+            end(errors.lost(e));
         }
     }
 
@@ -180,15 +180,31 @@ public final class InFlightRequests {
 
     /** Writes each frame in one go, so that those of several threads do not mix. */
     private void write(List<Exchange> exchanges) throws IOException {
-        for (Exchange exchange : exchanges) {
-            ByteBuffer frame = exchange.frame();
-            out.write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
+        try {
+            for (Exchange exchange : exchanges) {
+                ByteBuffer frame = exchange.frame();
+                out.write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
+            }
+            out.flush();
+        } catch (IOException e) {
+            awaitTlsAlert();
+            throw e;
         }
-        out.flush();
         for (Exchange exchange : exchanges) {
             if (!exchange.expectsResponse()) {
                 remove(exchange).ifPresent(Call::completeWithoutResponse);
             }
+        }
+    }
+
+    /** Lets the reader fail first, because a TLS alert says more than a broken pipe. */
+    private void awaitTlsAlert() {
+        try {
+            if (errors.isTlsUnconfirmed()) {
+                ended.await(JOIN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -204,18 +220,14 @@ public final class InFlightRequests {
 
     private void readResponses() throws IOException {
         FrameInput frames = FrameInput.responses(transport.in());
-        if (!frames.next(LIMITS)) {
-            throw new SSLException("it was closed before the first answer (does the port want TLS?)");
-        }
-        do {
+        while (frames.next(LIMITS)) {
+            errors.responseReceived();
             ByteBuffer frame = frames.whole();
             Exchange exchange = conversation.response(frame);
             conversation.answer(exchange, frame);
             remove(exchange).ifPresent(call -> call.complete(frame));
-        } while (frames.next(LIMITS));
-        throw new EOFException(
-                "the broker closed it, as it does when a login is missing, a request cannot be read, or nothing"
-                        + " was said for long");
+        }
+        end(errors.endOfStream());
     }
 
     /** Removes a pending call. Returns empty if the connection was closed meanwhile. */

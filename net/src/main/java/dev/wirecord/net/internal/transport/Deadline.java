@@ -1,39 +1,67 @@
 package dev.wirecord.net.internal.transport;
 
+import java.io.InterruptedIOException;
 import java.math.BigDecimal;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * The moment by which a connection has to stand.
+ * The time by which a connection must be established.
  *
- * @param limit how long it may take
- * @param end the moment, as {@link System#nanoTime} tells it
+ * @param limit the configured timeout, for errors
+ * @param end a {@link System#nanoTime} value, which may have wrapped around
  */
 public record Deadline(Duration limit, long end) {
 
+    /** Starts a timeout of any length. */
     public static Deadline in(Duration limit) {
-        return new Deadline(limit, System.nanoTime() + limit.toNanos());
+        // Unlike Duration.toNanos, this saturates.
+        return new Deadline(limit, System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(limit)));
+    }
+
+    /** Returns the deadline of the first of several attempts that share the remaining time equally. */
+    Deadline share(int attempts) {
+        long now = System.nanoTime();
+        return new Deadline(limit, now + (end - now) / attempts);
     }
 
     /**
-     * The time that is left, as sockets take it.
+     * Returns the remaining time as a socket timeout, rounded up.
      *
-     * @throws SocketTimeoutException when there is none
+     * @throws SocketTimeoutException if the deadline has passed
      */
     public int millisLeft(Endpoint broker) throws SocketTimeoutException {
-        long left = (end - System.nanoTime()) / 1_000_000;
+        long left = end - System.nanoTime();
         if (left <= 0) {
             throw isOver(broker);
         }
-        return (int) Math.min(left, Integer.MAX_VALUE);
+        return (int) Math.min(TimeUnit.NANOSECONDS.toMillis(left) + 1, Integer.MAX_VALUE);
     }
 
+    /** Waits for a step of connecting, and throws {@link SocketTimeoutException} at the deadline. */
+    public <T> T await(Future<T> step, Endpoint broker) throws InterruptedIOException, ExecutionException {
+        try {
+            return step.get(millisLeft(broker), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw isOver(broker);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted while connecting to " + broker + ".");
+        }
+    }
+
+    /** Creates the exception for a missed deadline. */
     public SocketTimeoutException isOver(Endpoint broker) {
         return new SocketTimeoutException("There is no connection to " + broker + " after " + seconds(limit) + ".");
     }
 
+    /** Formats a duration of any length, as in {@code 0.3 s}. */
     public static String seconds(Duration time) {
-        return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+        BigDecimal seconds = BigDecimal.valueOf(time.toSeconds()).add(BigDecimal.valueOf(time.toMillisPart(), 3));
+        return seconds.stripTrailingZeros().toPlainString() + " s";
     }
 }

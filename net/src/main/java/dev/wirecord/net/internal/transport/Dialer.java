@@ -5,81 +5,181 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to brokers. */
+/** Connects to a broker within a deadline, trying each address that its host name resolves to. */
 public final class Dialer {
 
-    private Dialer() {}
+    /** What must succeed on a new connection before its address counts as working. */
+    public interface Handshake<T> {
+        /** Runs the handshake. The deadline is this address's share of the time. */
+        T run(Transport transport, Deadline attempt) throws IOException;
+    }
+
+    private final Endpoint broker;
+    private final @Nullable SSLContext tls;
+    private final Deadline deadline;
+
+    Dialer(Endpoint broker, @Nullable SSLContext tls, Deadline deadline) {
+        this.broker = broker;
+        this.tls = tls;
+        this.deadline = deadline;
+    }
 
     /**
      * Connects to a broker.
      *
-     * @param tls what the broker's certificate is checked with, or null to speak without TLS
+     * @param tls verifies the broker's certificate; null for plaintext
      */
     public static Transport dial(Endpoint broker, @Nullable SSLContext tls, Deadline deadline) throws IOException {
-        Socket socket = connect(broker, deadline);
+        return dial(broker, tls, deadline, (transport, attempt) -> transport);
+    }
+
+    /** Connects to a broker and runs a handshake. Closes every transport on which the handshake fails. */
+    public static <T> T dial(Endpoint broker, @Nullable SSLContext tls, Deadline deadline, Handshake<T> handshake)
+            throws IOException {
+        Dialer dialer = new Dialer(broker, tls, deadline);
+        return dialer.tryAll(dialer.resolve(() -> InetAddress.getAllByName(broker.host())), handshake);
+    }
+
+    /** Runs a DNS lookup on its own thread, because the system resolver takes no timeout. */
+    List<InetSocketAddress> resolve(Callable<InetAddress[]> resolver) throws IOException {
+        FutureTask<InetAddress[]> lookup = new FutureTask<>(resolver);
+        Thread thread = new Thread(lookup, "kafka-dns-lookup");
+        thread.setDaemon(true);
+        thread.start();
         try {
-            socket.setTcpNoDelay(true);
-            return new Transport(socket, tls == null ? socket : secure(socket, broker, tls, deadline));
-        } catch (IOException | RuntimeException e) {
+            return Stream.of(deadline.await(lookup, broker))
+                    .map(address -> new InetSocketAddress(address, broker.port()))
+                    .toList();
+        } catch (ExecutionException e) {
+            throw new IOException("The host of " + broker + " is not known.", e.getCause());
+        }
+    }
+
+    /** Returns the result of the first address that works. */
+    <T> T tryAll(List<InetSocketAddress> addresses, Handshake<T> handshake) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        InetSocketAddress slow = null;
+        for (InetSocketAddress address : addresses) {
+            try {
+                return tryOne(address, deadline.share(addresses.size() - failures.size()), handshake);
+            } catch (IOException e) {
+                // Repeating rejected credentials could lock the account.
+                if (e instanceof SaslException || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                failures.add(e);
+                if (slow == null && e instanceof SocketTimeoutException) {
+                    slow = address;
+                }
+            }
+        }
+        if (slow != null) {
+            try {
+                // It gets the time that the other addresses did not use.
+                return tryOne(slow, deadline, handshake);
+            } catch (IOException e) {
+                failures.add(0, e);
+            }
+        }
+        throw mostSpecific(failures);
+    }
+
+    /** Prefers what a peer said to a timeout, and that to a socket error: a broker rarely listens on all addresses. */
+    private static IOException mostSpecific(List<IOException> failures) {
+        IOException chosen = Collections.max(failures, Comparator.comparingInt(Dialer::specificity));
+        failures.remove(chosen);
+        failures.forEach(chosen::addSuppressed);
+        return chosen;
+    }
+
+    private static int specificity(IOException failure) {
+        if (failure instanceof SocketTimeoutException) {
+            return 1;
+        }
+        return failure.getCause() instanceof SocketException && !(failure instanceof SSLException) ? 0 : 2;
+    }
+
+    private <T> T tryOne(InetSocketAddress address, Deadline attempt, Handshake<T> handshake) throws IOException {
+        Transport transport = open(address, attempt);
+        try {
+            return handshake.run(transport, attempt);
+        } catch (Throwable e) {
+            transport.close();
+            throw e;
+        }
+    }
+
+    private Transport open(InetSocketAddress address, Deadline attempt) throws IOException {
+        Socket socket = new Socket();
+        try {
+            connect(socket, address, attempt);
+            return new Transport(socket, tls == null ? socket : secure(socket, tls, attempt));
+        } catch (Throwable e) {
             Transport.close(socket);
             throw e;
         }
     }
 
-    /** Tries all addresses of the host: {@code localhost} often has two, and a broker listens on one. */
-    private static Socket connect(Endpoint broker, Deadline deadline) throws IOException {
-        IOException failure = new IOException(broker + " has no address.");
-        for (InetAddress address : addresses(broker)) {
-            int millis = deadline.millisLeft(broker);
-            Socket socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(address, broker.port()), millis);
-                return socket;
-            } catch (SocketTimeoutException e) {
-                Transport.close(socket);
-                throw deadline.isOver(broker);
-            } catch (IOException e) {
-                Transport.close(socket);
-                failure = new IOException("Cannot connect to " + broker + ": " + e.getMessage(), e);
-            }
-        }
-        throw failure;
-    }
-
-    private static InetAddress[] addresses(Endpoint broker) throws IOException {
+    private void connect(Socket socket, InetSocketAddress address, Deadline attempt) throws IOException {
         try {
-            return InetAddress.getAllByName(broker.host());
-        } catch (UnknownHostException e) {
-            throw new IOException("The host of " + broker + " is not known.", e);
+            socket.connect(address, attempt.millisLeft(broker));
+            socket.setTcpNoDelay(true);
+        } catch (SocketTimeoutException e) {
+            throw attempt.isOver(broker);
+        } catch (IOException e) {
+            throw new IOException("Cannot connect to " + broker + ": " + e.getMessage(), e);
         }
     }
 
-    private static Socket secure(Socket socket, Endpoint broker, SSLContext tls, Deadline deadline) throws IOException {
-        SSLSocket secured = (SSLSocket) tls.getSocketFactory().createSocket(socket, broker.host(), broker.port(), true);
+    @SuppressWarnings("FutureReturnValueIgnored") // closing the socket does not throw
+    private Socket secure(Socket socket, SSLContext context, Deadline attempt) throws IOException {
+        SSLSocket secured =
+                (SSLSocket) context.getSocketFactory().createSocket(socket, broker.host(), broker.port(), true);
         SSLParameters parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secured.setSSLParameters(parameters);
-        secured.setSoTimeout(deadline.millisLeft(broker));
+        // SO_TIMEOUT restarts with every read, so it would not stop a peer that trickles bytes.
+        CompletableFuture<Void> watchdog =
+                new CompletableFuture<Void>().orTimeout(attempt.millisLeft(broker), TimeUnit.MILLISECONDS);
+        watchdog.exceptionally(timeout -> {
+            Transport.close(socket);
+            return null;
+        });
         try {
             secured.startHandshake();
-        } catch (SocketTimeoutException e) {
-            throw deadline.isOver(broker);
         } catch (IOException e) {
-            // What is no TLS ends the connection, or says something that is not understood.
-            boolean isForeign = e.getCause() instanceof EOFException || !(e instanceof SSLHandshakeException);
-            String hint = isForeign ? " (does the port speak TLS?)" : "";
-            throw new SSLException("No TLS with " + broker + ": " + e.getMessage() + hint, e);
+            throw watchdog.complete(null) ? tlsFailure(e) : attempt.isOver(broker);
         }
-        secured.setSoTimeout(0);
+        if (!watchdog.complete(null)) {
+            throw attempt.isOver(broker);
+        }
         return secured;
+    }
+
+    private SSLException tlsFailure(IOException cause) {
+        // A plaintext port closes the connection, or sends bytes that are no TLS record.
+        boolean mayBePlaintext = cause.getCause() instanceof EOFException || !(cause instanceof SSLHandshakeException);
+        String hint = mayBePlaintext ? " (does the port speak TLS?)" : "";
+        return new SSLException("TLS handshake with " + broker + " failed: " + cause.getMessage() + hint, cause);
     }
 }
