@@ -66,10 +66,10 @@ public final class KafkaConnectionBuilder {
     }
 
     /**
-     * How long a request may take from the call to the answer, those before it included; 30 seconds by default. Where a
-     * request says how long the broker may wait, such as Fetch and JoinGroup, this has to be longer.
+     * Sets the timeout from {@code send} to the response, including time behind earlier requests and excluding throttle time
+     * (KIP-219). It must exceed the wait of a long poll, such as Fetch or JoinGroup. The default is 30 seconds.
      *
-     * @throws IllegalArgumentException when that is no time
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     public KafkaConnectionBuilder requestTimeout(Duration timeout) {
         requestTimeout = requirePositive(timeout);
@@ -136,7 +136,7 @@ public final class KafkaConnectionBuilder {
 
     private KafkaConnection handshake(Transport transport, CodecRegistry codecs, Deadline attempt, Deadline overall)
             throws IOException {
-        InFlightRequests inFlight = InFlightRequests.start(broker, transport, tls != null);
+        InFlightRequests inFlight = InFlightRequests.start(broker, transport, tls != null, codecs);
         try {
             List<ApiVersionRange> brokerVersions = versions == null
                     ? ClientHandshake.initial(inFlight, clientId, attempt).fetchVersions()

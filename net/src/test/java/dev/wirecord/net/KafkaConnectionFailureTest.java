@@ -96,6 +96,27 @@ class KafkaConnectionFailureTest {
     }
 
     @Test
+    void throttlingPausesTheRequestTimeout() throws Exception {
+        try (StubBroker stub = StubBroker.start(peer -> {
+                    peer.answer(
+                            new HeartbeatResponseBuilder().throttleTimeMs(1500).build());
+                    Thread.sleep(1500);
+                    peer.answer(new HeartbeatResponseBuilder().build());
+                    peer.waitForEnd();
+                });
+                KafkaConnection broker = KafkaConnection.to(stub.address())
+                        .versions(List.of(new ApiVersionRange(ApiKeys.HEARTBEAT, 4, 4)))
+                        .requestTimeout(Duration.ofSeconds(1))
+                        .open()) {
+            List<CompletableFuture<HeartbeatResponse>> calls =
+                    Stream.generate(() -> broker.send(REQUEST)).limit(3).toList();
+            assertEquals(1500, calls.get(0).join().throttleTimeMs());
+            assertEquals(0, calls.get(1).join().throttleTimeMs());
+            assertInstanceOf(SocketTimeoutException.class, failure(calls.get(2)));
+        }
+    }
+
+    @Test
     void aBrokerThatReadsLaterHoldsUpNobody() throws Exception {
         ProduceRequest unanswered = new ProduceRequestBuilder()
                 .acks((short) 0)

@@ -17,6 +17,7 @@ final class Call<R> {
     private final SpinWait spinWait;
     private final CompletableFuture<R> response = new Response();
     private long sentAt;
+    private long timeoutStart;
 
     private final class Response extends CompletableFuture<R> {
 
@@ -53,13 +54,14 @@ final class Call<R> {
         return response;
     }
 
-    /** Returns the {@link System#nanoTime} at which the call was made. */
-    long sentAt() {
-        return sentAt;
+    /** Returns when the call was made, on the {@link TimeoutClock}. */
+    long timeoutStart() {
+        return timeoutStart;
     }
 
-    void start() {
+    void start(TimeoutClock clock) {
         sentAt = System.nanoTime();
+        timeoutStart = clock.at(sentAt);
     }
 
     void complete(ByteBuffer frame) {

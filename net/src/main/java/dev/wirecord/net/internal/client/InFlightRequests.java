@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.client;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
@@ -57,6 +58,7 @@ public final class InFlightRequests {
     private final Transport transport;
     private final OutputStream out;
     private final ConnectionErrors errors;
+    private final TimeoutClock clock = new TimeoutClock();
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final Conversation conversation = new Conversation();
     private final List<Thread> threads = new ArrayList<>();
@@ -81,10 +83,11 @@ public final class InFlightRequests {
     }
 
     /** Starts the writer and reader threads. */
-    public static InFlightRequests start(Endpoint broker, Transport transport, boolean usesTls) throws IOException {
+    public static InFlightRequests start(Endpoint broker, Transport transport, boolean usesTls, CodecRegistry registry)
+            throws IOException {
         InFlightRequests inFlight = new InFlightRequests(broker, transport, usesTls);
         inFlight.startThread("writer", inFlight::writeRequests);
-        inFlight.startThread("reader", inFlight::readResponses);
+        inFlight.startThread("reader", () -> inFlight.readResponses(new ThrottleTimes(registry)));
         return inFlight;
     }
 
@@ -159,7 +162,7 @@ public final class InFlightRequests {
             throw failure;
         }
         Exchange exchange = conversation.request(frame);
-        call.start();
+        call.start(clock);
         pending.put(exchange, call);
         return exchange;
     }
@@ -218,13 +221,17 @@ public final class InFlightRequests {
         return taken;
     }
 
-    private void readResponses() throws IOException {
+    private void readResponses(ThrottleTimes throttleTimes) throws IOException {
         FrameInput frames = FrameInput.responses(transport.in());
         while (frames.next(LIMITS)) {
             errors.responseReceived();
             ByteBuffer frame = frames.whole();
             Exchange exchange = conversation.response(frame);
             conversation.answer(exchange, frame);
+            int throttleMs = throttleTimes.millis(exchange.id(), frame);
+            if (throttleMs > 0) {
+                clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
+            }
             remove(exchange).ifPresent(call -> call.complete(frame));
         }
         end(errors.endOfStream());
@@ -241,10 +248,11 @@ public final class InFlightRequests {
      */
     private void enforceTimeout(Duration timeout) throws InterruptedException {
         long left = timeout.toNanos();
-        while (!ended.await(left, TimeUnit.NANOSECONDS)) {
+        while (!ended.await(left + clock.remainingPause(), TimeUnit.NANOSECONDS)) {
             Optional<Call<?>> oldest = oldest();
             left = timeout.toNanos()
-                    - oldest.map(call -> System.nanoTime() - call.sentAt()).orElse(0L);
+                    - oldest.map(call -> clock.at(System.nanoTime()) - call.timeoutStart())
+                            .orElse(0L);
             if (left <= 0) {
                 end(new SocketTimeoutException(broker + " did not answer "
                         + oldest.orElseThrow().request() + " within " + Deadline.seconds(timeout) + "."));
