@@ -34,8 +34,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A request that cannot be written, or whose answer cannot be read, fails alone, with a {@link KafkaCodecException}.
  * When the connection is lost, or a request is not answered in time, the connection ends: all open requests fail with the
- * same {@link java.io.IOException}, and so do later ones at once. It is a {@link java.net.SocketTimeoutException} when the
- * time was up.
+ * same {@link java.io.IOException}, and so do later ones at once. It is a {@link java.net.SocketTimeoutException} after a
+ * timeout, and an {@link javax.net.ssl.SSLException} if TLS failed.
  *
  * <h2>Threads</h2>
  *
@@ -62,8 +62,8 @@ public final class KafkaConnection implements AutoCloseable {
     /**
      * Connects without TLS or a login.
      *
-     * @param broker its address, such as {@code "localhost:9092"}
-     * @throws IllegalArgumentException when that is not an address
+     * @param broker its address, such as {@code "localhost:9092"} or {@code "PLAINTEXT://localhost:9092"}
+     * @throws IllegalArgumentException if that is not exactly one address
      * @throws UncheckedIOException as {@link KafkaConnectionBuilder#open} does
      */
     public static KafkaConnection open(String broker) {
@@ -73,8 +73,8 @@ public final class KafkaConnection implements AutoCloseable {
     /**
      * Begins a connection with options; {@link KafkaConnectionBuilder#open} makes it.
      *
-     * @param broker its address, such as {@code "localhost:9092"}
-     * @throws IllegalArgumentException when that is not an address
+     * @param broker its address, such as {@code "localhost:9092"} or {@code "PLAINTEXT://localhost:9092"}
+     * @throws IllegalArgumentException if that is not exactly one address
      */
     public static KafkaConnectionBuilder to(String broker) {
         return new KafkaConnectionBuilder(Endpoint.parse(broker));

@@ -105,7 +105,8 @@ public final class KafkaConnectionBuilder {
     }
 
     /**
-     * Logs in, and again before the broker ends the session (KIP-368).
+     * Authenticates with SASL, and re-authenticates before the session expires (KIP-368). Requests are held back while the
+     * session could expire before the broker reads them.
      *
      * <pre>{@code
      * KafkaConnection.to("kafka.example.com:9093").tls(context).sasl(SaslLogin.scramSha512("alice", password)).open();
@@ -144,8 +145,8 @@ public final class KafkaConnectionBuilder {
             if (sasl != null) {
                 // An address that has responded to ApiVersions works, so it gets all the remaining time.
                 Deadline deadline = versions == null ? overall : attempt;
-                new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout)
-                        .begin(ClientHandshake.initial(inFlight, clientId, deadline));
+                new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout, requestTimeout)
+                        .authenticate(ClientHandshake.initial(inFlight, clientId, deadline));
             }
             inFlight.startTimer(requestTimeout);
             return new KafkaConnection(inFlight, codecs, brokerVersions, clientId);

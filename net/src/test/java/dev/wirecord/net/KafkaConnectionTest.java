@@ -10,6 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.kafka.AlterClientQuotasRequestBuilder;
+import dev.wirecord.kafka.AlterClientQuotasRequest_EntityDataBuilder;
+import dev.wirecord.kafka.AlterClientQuotasRequest_EntryDataBuilder;
+import dev.wirecord.kafka.AlterClientQuotasRequest_OpDataBuilder;
 import dev.wirecord.kafka.CreateTopicsRequestBuilder;
 import dev.wirecord.kafka.CreateTopicsRequest_CreatableTopicBuilder;
 import dev.wirecord.kafka.DescribeClusterRequestBuilder;
@@ -17,22 +21,29 @@ import dev.wirecord.kafka.DescribeConfigsRequest;
 import dev.wirecord.kafka.DescribeConfigsRequestBuilder;
 import dev.wirecord.kafka.DescribeConfigsRequest_DescribeConfigsResourceBuilder;
 import dev.wirecord.kafka.DescribeConfigsResponse;
+import dev.wirecord.kafka.FetchRequest;
+import dev.wirecord.kafka.FetchRequestBuilder;
+import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
+import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
+import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.ListOffsetsRequestBuilder;
 import dev.wirecord.kafka.ListOffsetsRequest_ListOffsetsPartitionBuilder;
 import dev.wirecord.kafka.ListOffsetsRequest_ListOffsetsTopicBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.Records;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,32 +165,35 @@ class KafkaConnectionTest {
 
     @Test
     void aProduceRequestWithoutAcksIsDoneWhenItIsWritten() throws Exception {
+        createTopic("unheard");
+        assertNull(broker.send(produce("unheard", 0, 5)).join());
+        Await.until("the record arrives", () -> lastOffset("unheard") == 1);
+    }
+
+    private static void createTopic(String name) throws Exception {
         broker.send(new CreateTopicsRequestBuilder()
                         .topics(List.of(new CreateTopicsRequest_CreatableTopicBuilder()
-                                .name("unheard")
+                                .name(name)
                                 .numPartitions(1)
                                 .replicationFactor((short) 1)
                                 .build()))
                         .build())
                 .join();
-        MemoryRecords records =
-                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord("hello".getBytes(StandardCharsets.UTF_8)));
-        long end = System.nanoTime() + 30_000_000_000L;
-        // A new topic may not have its leader yet, of which the broker says nothing here.
-        while (lastOffset("unheard") < 1 && System.nanoTime() < end) {
-            assertNull(broker.send(new ProduceRequestBuilder()
-                            .acks((short) 0)
-                            .timeoutMs(1000)
-                            .topicData(List.of(new ProduceRequest_TopicProduceDataBuilder()
-                                    .name("unheard")
-                                    .partitionData(List.of(new ProduceRequest_PartitionProduceDataBuilder()
-                                            .records(Records.of(records.buffer()))
-                                            .build()))
-                                    .build()))
-                            .build())
-                    .join());
-        }
-        assertTrue(lastOffset("unheard") > 0, "nothing has arrived");
+        Await.until("the topic has a leader", () -> lastOffset(name) == 0);
+    }
+
+    private static ProduceRequest produce(String topic, int acks, int bytes) {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[bytes]));
+        return new ProduceRequestBuilder()
+                .acks((short) acks)
+                .timeoutMs(1000)
+                .topicData(List.of(new ProduceRequest_TopicProduceDataBuilder()
+                        .name(topic)
+                        .partitionData(List.of(new ProduceRequest_PartitionProduceDataBuilder()
+                                .records(Records.of(records.buffer()))
+                                .build()))
+                        .build()))
+                .build();
     }
 
     private static long lastOffset(String topic) {
@@ -319,6 +333,71 @@ class KafkaConnectionTest {
                         Stream.generate(() -> connection.send(ALL)).limit(20).toList();
                 answers.forEach(answer -> assertEquals(0, answer.join().errorCode()));
             }
+        }
+    }
+
+    /** The long poll outlasts both the session and the connect timeout, and the backlog outlasts the next session. */
+    @Test
+    void reauthenticationSurvivesALongPollAndABacklog() throws Exception {
+        createTopic("idle");
+        createTopic("backlog");
+        try (KafkaConnection connection = KafkaConnection.to(secure.sasl())
+                .sasl(plain(SecureListeners.PASSWORD))
+                .connectTimeout(KafkaBroker.SESSION)
+                .requestTimeout(Duration.ofMinutes(2))
+                .open()) {
+            CompletableFuture<FetchResponse> longPoll = connection.send(fetch("idle", 2500));
+            List<CompletableFuture<Void>> backlog = Stream.generate(() -> CompletableFuture.allOf(
+                            connection.send(produce("backlog", 0, 1)), connection.send(fetch("idle", 2))))
+                    .limit(1000)
+                    .toList();
+            assertEquals(
+                    0, longPoll.join().responses().get(0).partitions().get(0).errorCode());
+            backlog.forEach(CompletableFuture::join);
+        }
+        assertEquals(1000, lastOffset("backlog"));
+    }
+
+    private static FetchRequest fetch(String topic, int maxWaitMs) {
+        return new FetchRequestBuilder()
+                .maxWaitMs(maxWaitMs)
+                .minBytes(1)
+                .topics(List.of(new FetchRequest_FetchTopicBuilder()
+                        .topic(topic)
+                        .partitions(List.of(new FetchRequest_FetchPartitionBuilder()
+                                .partitionMaxBytes(1024)
+                                .build()))
+                        .build()))
+                .build();
+    }
+
+    @Test
+    void aThrottleMayOutlastTheSessionAndTheRequestTimeout() throws Exception {
+        broker.send(new AlterClientQuotasRequestBuilder()
+                        .entries(List.of(new AlterClientQuotasRequest_EntryDataBuilder()
+                                .entity(List.of(new AlterClientQuotasRequest_EntityDataBuilder()
+                                        .entityType("client-id")
+                                        .entityName("throttled")
+                                        .build()))
+                                .ops(List.of(new AlterClientQuotasRequest_OpDataBuilder()
+                                        .key("producer_byte_rate")
+                                        .value(10_000)
+                                        .build()))
+                                .build()))
+                        .build())
+                .join();
+        // Metadata changes apply in order, so this also waits for the quota.
+        createTopic("throttled");
+        try (KafkaConnection connection = KafkaConnection.to(secure.sasl())
+                .clientId("throttled")
+                .sasl(plain(SecureListeners.PASSWORD))
+                .requestTimeout(KafkaBroker.SESSION)
+                .open()) {
+            // 13 seconds of quota, measured over 10.
+            int throttleMs =
+                    connection.send(produce("throttled", 1, 130_000)).join().throttleTimeMs();
+            assertTrue(throttleMs > KafkaBroker.SESSION.toMillis(), throttleMs + " ms");
+            assertEquals(0, connection.send(ALL).join().errorCode());
         }
     }
 

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The other side of one connection, which says what a test tells it to. */
 final class StubBroker implements AutoCloseable {
@@ -52,7 +53,7 @@ final class StubBroker implements AutoCloseable {
 
     /** Fails where the script did. */
     void verify() {
-        played.join();
+        played.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     @Override
@@ -106,8 +107,12 @@ final class StubBroker implements AutoCloseable {
 
         RequestHeader answer(Object response) throws IOException {
             RequestHeader request = read();
-            answer(request, request.requestApiVersion(), response);
+            answer(request, response);
             return request;
+        }
+
+        void answer(RequestHeader request, Object response) throws IOException {
+            answer(request, request.requestApiVersion(), response);
         }
 
         private void answer(RequestHeader request, int version, Object response) throws IOException {

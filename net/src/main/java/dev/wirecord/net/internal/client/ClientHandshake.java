@@ -20,16 +20,24 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /** Negotiates API versions and authenticates with SASL, within a deadline. */
 public final class ClientHandshake {
+
+    /**
+     * An authenticated session.
+     *
+     * @param start a {@link System#nanoTime} that is no later than the start on the broker
+     * @param lifetimeNanos positive if the session expires
+     */
+    record Session(long start, long lifetimeNanos) {}
 
     private static final Logger LOG = System.getLogger(ClientHandshake.class.getName());
 
@@ -99,12 +107,11 @@ public final class ClientHandshake {
     }
 
     /**
-     * Logs in. Neither tokens nor what a mechanism makes of them gets into an error.
+     * Authenticates. Tokens never appear in errors.
      *
-     * @return how long the broker lets the client stay; zero for as long as the connection lasts
-     * @throws SaslException when the broker or the mechanism refuses
+     * @throws SaslException if the broker or the mechanism rejects the authentication
      */
-    Duration authenticate(SaslLogin sasl, List<ApiVersionRange> brokerVersions) throws IOException {
+    Session authenticate(SaslLogin sasl, List<ApiVersionRange> brokerVersions) throws IOException {
         SaslClient client = sasl.newClient(broker.host());
         if (client == null) {
             // Sasl.createSaslClient returns null for an unknown mechanism.
@@ -132,22 +139,23 @@ public final class ClientHandshake {
         }
     }
 
-    private Duration authenticate(SaslClient client, List<ApiVersionRange> brokerVersions) throws IOException {
+    private Session authenticate(SaslClient client, List<ApiVersionRange> brokerVersions) throws IOException {
         selectMechanism(client.getMechanismName());
         int version = REGISTRY.negotiate(brokerVersions)
                 .find(ApiKeys.SASL_AUTHENTICATE)
                 .orElse(0);
         byte[] token = client.hasInitialResponse() ? client.evaluateChallenge(new byte[0]) : new byte[0];
-        long lifetime = 0;
+        Session session = new Session(0, 0);
         while (token != null) {
+            long sentAt = System.nanoTime();
             SaslAuthenticateResponse response = exchange(token, version);
-            lifetime = response.sessionLifetimeMs();
+            session = new Session(sentAt, TimeUnit.MILLISECONDS.toNanos(response.sessionLifetimeMs()));
             token = client.isComplete() ? null : client.evaluateChallenge(bytes(response.authBytes()));
         }
         if (!client.isComplete()) {
             throw new SaslException("The login at " + broker + " ended before " + client.getMechanismName() + " did.");
         }
-        return Duration.ofMillis(lifetime);
+        return session;
     }
 
     private void selectMechanism(String mechanism) throws IOException {

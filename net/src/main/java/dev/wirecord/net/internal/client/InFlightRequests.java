@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,12 +47,10 @@ public final class InFlightRequests {
         void run() throws IOException, InterruptedException;
     }
 
-    /** What has to be said from time to time before anything else. */
-    public interface Renewal {
-        boolean isDue();
-
-        /** Runs on the thread that writes, which may {@linkplain #sendFirst send} something and wait for the answer. */
-        void run() throws IOException;
+    /** Holds queued requests back. */
+    interface WriteGate {
+        /** Waits until requests may be written, and returns how many. Runs on the writer thread, and may call {@link #sendFirst}. */
+        int awaitCapacity(UnconfirmedRequests unconfirmed, TimeoutClock clock) throws IOException, InterruptedException;
     }
 
     private final Endpoint broker;
@@ -73,7 +72,10 @@ public final class InFlightRequests {
     private boolean hasSentAcksZero;
 
     private @Nullable IOException failure;
-    private @Nullable Renewal renewal;
+    private volatile @Nullable WriteGate gate;
+
+    /** Only maintained while there is a gate. */
+    private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests();
 
     private InFlightRequests(Endpoint broker, Transport transport, boolean usesTls) throws IOException {
         this.broker = broker;
@@ -96,8 +98,15 @@ public final class InFlightRequests {
         startThread("timer", () -> enforceTimeout(timeout));
     }
 
-    synchronized void renewWith(Renewal newRenewal) {
-        renewal = newRenewal;
+    void setGate(@Nullable WriteGate newGate) {
+        gate = newGate;
+    }
+
+    /** Sleeps, or throws as soon as the connection is closed. */
+    void sleep(long nanos) throws IOException, InterruptedException {
+        if (ended.await(nanos, TimeUnit.NANOSECONDS)) {
+            throw new ClosedChannelException();
+        }
     }
 
     private void startThread(String name, Work work) {
@@ -135,7 +144,7 @@ public final class InFlightRequests {
 
     /** Queues a request, or returns it where the caller may write it itself. */
     private synchronized Optional<Exchange> enqueue(Call<?> call, ByteBuffer frame) throws IOException {
-        boolean isAlone = pending.isEmpty() && renewal == null && frame.remaining() <= MAX_DIRECT_WRITE_BYTES;
+        boolean isAlone = pending.isEmpty() && gate == null && frame.remaining() <= MAX_DIRECT_WRITE_BYTES;
         Exchange exchange = register(call, frame);
         hasSentAcksZero |= !exchange.expectsResponse();
         if (isAlone && !hasSentAcksZero) {
@@ -146,10 +155,11 @@ public final class InFlightRequests {
         return Optional.empty();
     }
 
-    /** Sends a request before those that are queued. Only for {@linkplain Renewal#run the thread that writes}. */
+    /** Sends a request ahead of the queue. Only the writer thread may call this. */
     <R> CompletableFuture<R> sendFirst(Call<R> call, ByteBuffer frame) {
         try {
-            write(List.of(register(call, frame)));
+            Exchange exchange = register(call, frame);
+            run(() -> write(List.of(exchange)));
         } catch (IOException e) {
             call.fail(e);
         }
@@ -169,20 +179,24 @@ public final class InFlightRequests {
 
     private void writeRequests() throws IOException, InterruptedException {
         for (List<Exchange> next = takeUnsent(); !next.isEmpty(); next = takeUnsent()) {
-            Renewal due = renewal();
-            if (due != null && due.isDue()) {
-                due.run();
+            int written = 0;
+            while (written < next.size()) {
+                WriteGate current = gate;
+                int count = next.size() - written;
+                if (current != null) {
+                    count = Math.min(count, current.awaitCapacity(unconfirmed, clock));
+                }
+                write(next.subList(written, written + count));
+                written += count;
             }
-            write(next);
         }
-    }
-
-    private synchronized @Nullable Renewal renewal() {
-        return renewal;
     }
 
     /** Writes each frame in one go, so that those of several threads do not mix. */
     private void write(List<Exchange> exchanges) throws IOException {
+        if (gate != null) {
+            unconfirmed.add(exchanges);
+        }
         try {
             for (Exchange exchange : exchanges) {
                 ByteBuffer frame = exchange.frame();
@@ -232,6 +246,9 @@ public final class InFlightRequests {
             if (throttleMs > 0) {
                 clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
             }
+            if (gate != null) {
+                unconfirmed.confirm(exchange);
+            }
             remove(exchange).ifPresent(call -> call.complete(frame));
         }
         end(errors.endOfStream());
@@ -279,6 +296,7 @@ public final class InFlightRequests {
         }
         ended.countDown();
         transport.close();
+        unconfirmed.close();
         left.forEach(call -> call.fail(cause));
     }
 

@@ -1,87 +1,112 @@
 package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The time for which a broker lets a client stay. It is renewed with a new login, which nothing else may interrupt. */
-public final class Reauthenticator implements InFlightRequests.Renewal {
+/**
+ * Re-authenticates before a SASL session expires (KIP-368).
+ *
+ * <p>A broker reads one request at a time, and closes the connection if it reads anything but SaslHandshake after the expiry.
+ * So a request is written only if the session will outlast all requests before it. Runs on the writer thread.
+ */
+public final class Reauthenticator implements InFlightRequests.WriteGate {
 
-    /** How much of a session is used, so that a request on its way does not come too late. */
-    private static final double USED = 0.85;
+    /** The end of a session is left unused, for requests in transit. */
+    private static final double MARGIN = 0.15;
 
-    /** Brokers refuse to renew a session again any sooner. */
-    private static final long BETWEEN_RENEWALS_MS = 1000;
+    private static final long MIN_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    /** Brokers reject more frequent re-authentication. */
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Bounds the memory for tracking acks=0 requests in a very long session. */
+    private static final int MAX_WINDOW = 10_000;
 
     private final InFlightRequests inFlight;
+    private final RequestSender pings;
     private final SaslLogin sasl;
     private final List<ApiVersionRange> brokerVersions;
     private final String clientId;
-    private final Duration timeout;
-    private long start;
-    private Duration used = Duration.ZERO;
-    private boolean isRenewed;
-    private long renewedAt;
+    private final Duration connectTimeout;
+    private final Duration requestTimeout;
+    private ClientHandshake.Session session = new ClientHandshake.Session(0, 0);
+    private long notBefore = System.nanoTime();
 
     public Reauthenticator(
             InFlightRequests inFlight,
             SaslLogin sasl,
             List<ApiVersionRange> brokerVersions,
             String clientId,
-            Duration timeout) {
+            Duration connectTimeout,
+            Duration requestTimeout) {
         this.inFlight = inFlight;
+        this.pings = new RequestSender(inFlight, inFlight::sendFirst, Catalog.REGISTRY, clientId);
         this.sasl = sasl;
         this.brokerVersions = brokerVersions;
         this.clientId = clientId;
-        this.timeout = timeout;
+        this.connectTimeout = connectTimeout;
+        this.requestTimeout = requestTimeout;
     }
 
-    /** Logs in for the first time, and from then on whenever a request would come too late. */
-    public void begin(ClientHandshake handshake) throws IOException {
-        authenticate(handshake);
-        if (!used.isZero()) {
-            inFlight.renewWith(this);
-        }
-    }
-
-    @Override
-    public boolean isDue() {
-        return System.nanoTime() - start >= used.toNanos();
+    /** Authenticates, and gates all later writes if the new session expires. */
+    public void authenticate(ClientHandshake handshake) throws IOException {
+        session = handshake.authenticate(sasl, brokerVersions);
+        inFlight.setGate(session.lifetimeNanos() > 0 ? this : null);
     }
 
     @Override
-    public void run() throws IOException {
-        if (isRenewed) {
-            awaitInterval();
+    public int awaitCapacity(UnconfirmedRequests unconfirmed, TimeoutClock clock)
+            throws IOException, InterruptedException {
+        while (true) {
+            // Read before the clock, which then has the throttle time of every confirmed request.
+            int count = unconfirmed.size();
+            int window = window(clock);
+            if (count < window) {
+                return window - count;
+            }
+            if (unconfirmed.awaitFewerThan(count)) {
+                continue;
+            }
+            if (window == 0) {
+                reauthenticate(clock);
+                // Guarantees progress, however short the new session is.
+                return 1;
+            }
+            // Only a later response shows that the broker has read acks=0 requests.
+            ping();
         }
-        authenticate(ClientHandshake.onWriterThread(inFlight, clientId, Deadline.in(timeout)));
-        renewedAt = System.nanoTime();
-        isRenewed = true;
     }
 
-    /**
-     * Sessions are short when a token is near its end. That the session ends meanwhile does no harm, as nothing but the next
-     * login is sent.
-     */
-    private void awaitInterval() throws IOException {
-        long left = BETWEEN_RENEWALS_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - renewedAt);
-        try {
-            TimeUnit.MILLISECONDS.sleep(left);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted before a login");
+    /** Returns how many requests may be unconfirmed if each takes as long as it can, or 0 if re-authentication is due. */
+    private int window(TimeoutClock clock) {
+        long lifetime = session.lifetimeNanos();
+        long left = lifetime - (System.nanoTime() - session.start()) - clock.remainingPause();
+        long margin = Math.max((long) (MARGIN * lifetime), Math.min(MIN_MARGIN_NANOS, lifetime / 2));
+        if (left <= margin) {
+            return 0;
         }
+        return 1 + (int) Math.min(left / (requestTimeout.toNanos() + clock.longestPause()), MAX_WINDOW);
     }
 
-    private void authenticate(ClientHandshake handshake) throws IOException {
-        // Counted from before the broker does, which begins when it lets the client in.
-        start = System.nanoTime();
-        used = Duration.ofMillis(
-                (long) (USED * handshake.authenticate(sasl, brokerVersions).toMillis()));
+    /** Sends ApiVersions v0, which every broker responds to. */
+    @SuppressWarnings("FutureReturnValueIgnored") // any response confirms, and an I/O error closes the connection
+    private void ping() {
+        pings.call(new ApiVersionsRequestBuilder().build(), ApiVersionsResponse.class, 0);
+    }
+
+    private void reauthenticate(TimeoutClock clock) throws IOException, InterruptedException {
+        // The session may expire during this wait, since SaslHandshake is the next request.
+        clock.pause(notBefore - System.nanoTime());
+        inFlight.sleep(clock.remainingPause());
+        authenticate(ClientHandshake.onWriterThread(inFlight, clientId, Deadline.in(connectTimeout)));
+        notBefore = System.nanoTime() + MIN_INTERVAL_NANOS;
     }
 }
