@@ -23,6 +23,10 @@ import java.util.Optional;
  * conversation.answer(answered, answer).forEach(this::send);
  * }</pre>
  *
+ * <p>A frame is the bytes between a buffer's position and limit at the time of the call. The caller keeps the buffer's position,
+ * limit and byte order, and may change them afterwards, for example by writing the buffer to a channel. The bytes are shared, not
+ * copied: do not overwrite or release them while the exchange is open or in use. Pass a copy of a pooled or reused buffer.
+ *
  * <p>Safe for use by many threads. Where more than one of them writes to the client, such as one for each direction, each
  * calls {@link #answer} and writes what it returns under one lock. Otherwise an answer can overtake those before it.
  */
@@ -67,7 +71,7 @@ public final class Conversation {
     /**
      * Takes the next frame of the client.
      *
-     * @param frame the frame with its size prefix, which is kept until the request is answered
+     * @param frame the frame with its size prefix, whose bytes the exchange shares
      * @throws MalformedMessageException when the frame is too short for a request
      */
     public synchronized Exchange request(ByteBuffer frame) {
@@ -142,7 +146,7 @@ public final class Conversation {
     /**
      * Notes that the answer to a request was passed on to the client while it arrived.
      *
-     * @param copy the frame for {@link Exchange#answer}; empty if it was not kept
+     * @param copy the frame for {@link Exchange#answer}, positioned at its size prefix; empty if it was not kept
      * @return the frames that are to be sent to the client now, in this order
      * @throws IllegalArgumentException when it was not the {@linkplain #isNext next} one
      */

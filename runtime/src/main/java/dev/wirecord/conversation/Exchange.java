@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request and the answer that the client got. Both are kept as frames and decoded on request. An exchange is equal only
  * to itself.
+ *
+ * <p>{@link #frame} and {@link #answer()} return a new big-endian view on each call. The views share their bytes with the
+ * buffers that were passed to the {@link Conversation}, so do not modify their content.
  */
 public final class Exchange {
 
@@ -30,7 +33,7 @@ public final class Exchange {
         this.client = client;
         this.time = time;
         this.id = id;
-        this.frame = frame;
+        this.frame = frame.duplicate();
         this.kind = kind;
         this.expectsResponse = expectsResponse;
     }
@@ -91,8 +94,9 @@ public final class Exchange {
     }
 
     void answer(@Nullable ByteBuffer frameForClient, Instant when) {
+        ByteBuffer view = frameForClient == null ? null : frameForClient.duplicate();
         // The clock may have been set back meanwhile.
-        answer = new Answer(frameForClient, when.isBefore(time) ? time : when);
+        answer = new Answer(view, when.isBefore(time) ? time : when);
     }
 
     /**

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MalformedMessageException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Frames as clients and brokers send them, written by hand from Kafka's protocol guide. */
@@ -45,6 +47,63 @@ class ConversationTest {
         assertEquals(1, conversation.pending());
         assertEquals(List.of(response(9, "")), conversation.answer(third, response(9, "")));
         assertThrows(IllegalArgumentException.class, () -> conversation.answer(third, response(9, "")));
+    }
+
+    @Test
+    void anExchangeIsIndependentOfTheCallersPositionLimitAndByteOrder() {
+        List<Consumer<ByteBuffer>> changes = List.of(
+                buffer -> buffer.position(buffer.limit()),
+                buffer -> buffer.limit(5),
+                ByteBuffer::clear,
+                buffer -> buffer.order(ByteOrder.BIG_ENDIAN));
+        for (Consumer<ByteBuffer> change : changes) {
+            ByteBuffer request = embedded(request(METADATA, 12, 7, ""));
+            ByteBuffer streamed = embedded(response(7, ""));
+            ByteBuffer queued = embedded(response(8, ""));
+
+            Exchange first = conversation.request(request);
+            assertEquals(request(METADATA, 12, 7, ""), request);
+            assertEquals(ByteOrder.LITTLE_ENDIAN, request.order());
+            change.accept(request);
+            Exchange second = conversation.request(request(METADATA, 12, 8, ""));
+            conversation.answer(conversation.response(queued), queued);
+            change.accept(queued);
+            List<ByteBuffer> ready = conversation.passed(first, Optional.of(streamed));
+            change.accept(streamed);
+            assertEquals(List.of(response(8, "")), ready);
+            ready.forEach(change);
+            change.accept(first.frame());
+
+            assertEquals(request(METADATA, 12, 7, ""), first.frame());
+            assertEquals(Optional.of(response(7, "")), first.answer());
+            assertEquals(Optional.of(response(8, "")), second.answer());
+            assertEquals(10, first.frame().getInt());
+            assertEquals(4, first.answer().orElseThrow().getInt());
+        }
+    }
+
+    @Test
+    void framesAreNotCopied() {
+        ByteBuffer request = request(METADATA, 12, 7, "");
+        ByteBuffer response = response(7, "");
+        Exchange exchange = conversation.request(request);
+        conversation.answer(exchange, response);
+
+        request.put(0, (byte) 1);
+        response.put(0, (byte) 2);
+
+        assertEquals(1, exchange.frame().get(0));
+        assertEquals(2, exchange.answer().orElseThrow().get(0));
+    }
+
+    /** Copies a frame into the middle of a direct, little-endian buffer. */
+    private static ByteBuffer embedded(ByteBuffer frame) {
+        return ByteBuffer.allocateDirect(64)
+                .position(3)
+                .put(frame)
+                .flip()
+                .position(3)
+                .order(ByteOrder.LITTLE_ENDIAN);
     }
 
     @Test
