@@ -17,11 +17,15 @@ import java.nio.charset.StandardCharsets;
  * int32   length of the answer's frame, and the frame; -1 without one
  * </pre>
  *
- * <p>What a later release adds comes behind that and is skipped by this one.
+ * <p>What a later release adds comes behind that and is skipped by this one. It must not resemble the start of an entry,
+ * because that is how a corrupt entry length is detected. There are no checksums.
  */
 final class RecordingFormat {
 
     static final int VERSION = 1;
+
+    /** The length of an entry with an empty address and empty frames. */
+    static final int MIN_ENTRY_LENGTH = 33;
 
     static final int TOKEN = 1;
     static final int EXPECTS_RESPONSE = 2;

@@ -2,33 +2,35 @@ package dev.wirecord.conversation;
 
 import dev.wirecord.error.MalformedMessageException;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Instant;
+import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Reads what {@link RecordingWriter} has written, one exchange after the other. A recording that breaks off, because its program
- * died or still runs, is read up to there.
+ * Reads the exchanges that a {@link RecordingWriter} has written. A truncated or corrupt recording is read up to the damage;
+ * {@link #position} and {@link #unreadBytes} then report where reading stopped. Recordings have no checksums, so damage that leaves
+ * the lengths and the timestamp of an entry valid is not detected.
  *
  * <pre>{@code
  * try (RecordingReader recording = new RecordingReader(Files.newInputStream(file))) {
  *     for (Optional<Exchange> next = recording.next(); next.isPresent(); next = recording.next()) {
  *         System.out.println(next.get().id());
  *     }
+ *     if (recording.unreadBytes() > 0) {
+ *         System.err.println("Truncated at byte " + recording.position());
+ *     }
  * }
  * }</pre>
+ *
+ * <p>Not thread-safe.
  */
 public final class RecordingReader implements Closeable {
 
-    private final DataInputStream in;
+    private final BufferedInputStream in;
+    private long position;
+    private long unreadBytes;
 
     /**
      * Begins to read.
@@ -37,7 +39,7 @@ public final class RecordingReader implements Closeable {
      * @throws MalformedMessageException when it is none, or one of a later format
      */
     public RecordingReader(InputStream in) throws IOException {
-        this.in = new DataInputStream(new BufferedInputStream(in));
+        this.in = new BufferedInputStream(in);
         byte[] beginning = this.in.readNBytes(RecordingFormat.beginning().length);
         if (!isRecording(beginning)) {
             throw new MalformedMessageException("no recording", 0, beginning.length);
@@ -49,6 +51,7 @@ public final class RecordingReader implements Closeable {
                     0,
                     beginning.length);
         }
+        position = beginning.length;
     }
 
     /**
@@ -61,56 +64,45 @@ public final class RecordingReader implements Closeable {
     }
 
     /**
-     * The next exchange.
+     * Reads the next exchange.
      *
-     * @return nothing at the end, or where the recording breaks off
-     * @throws MalformedMessageException when the bytes are damaged
+     * @return empty at the end of the recording, at a truncated entry, and on every call after damage was found
+     * @throws MalformedMessageException when an entry is corrupt. The rest of the stream is consumed to count its bytes. The
+     *     exception has {@link #position} and {@link #unreadBytes}, capped at {@link Integer#MAX_VALUE}
      */
     public Optional<Exchange> next() throws IOException {
-        byte[] size = in.readNBytes(Integer.BYTES);
-        if (size.length < Integer.BYTES) {
+        if (unreadBytes > 0) {
             return Optional.empty();
         }
-        int length = ByteBuffer.wrap(size).getInt();
-        if (length < 0) {
-            throw new MalformedMessageException("an exchange of the negative size " + length, 0, 0);
-        }
-        byte[] entry = in.readNBytes(length);
-        return entry.length < length ? Optional.empty() : Optional.of(read(entry));
-    }
-
-    private static Exchange read(byte[] entry) throws IOException {
-        DataInputStream data = new DataInputStream(new ByteArrayInputStream(entry));
+        RecordingEntryParser entry = new RecordingEntryParser(in);
         try {
-            int flags = data.readByte();
-            Instant time = Instant.ofEpochSecond(data.readLong(), data.readInt());
-            long latency = data.readLong();
-            String client = new String(bytes(data, data.readInt()), StandardCharsets.UTF_8);
-            ByteBuffer request = ByteBuffer.wrap(bytes(data, data.readInt()));
-            int answerLength = data.readInt();
-            ByteBuffer answer = answerLength < 0 ? null : ByteBuffer.wrap(bytes(data, answerLength));
-            // Earlier releases recorded some tokens as requests, in clear text.
-            boolean isToken = (flags & RecordingFormat.TOKEN) != 0 || TokenDetector.isUnexpectedToken(request);
-            FrameKind kind = isToken ? FrameKind.TOKEN : FrameKind.REQUEST;
-            RequestId id = isToken ? new RequestId(-1, -1, -1) : RequestId.peek(request);
-            boolean expectsResponse = (flags & RecordingFormat.EXPECTS_RESPONSE) != 0;
-            Exchange exchange = new Exchange(client, id, request, kind, expectsResponse, time);
-            if (latency >= 0 || answer != null) {
-                exchange.answer(answer, time.plusNanos(latency));
-            }
-            return exchange;
-        } catch (EOFException e) {
-            throw new MalformedMessageException("an exchange that is shorter than it says", 0, entry.length);
-        } catch (DateTimeException | ArithmeticException e) {
-            throw new MalformedMessageException("an exchange at a time that there is not", 0, entry.length);
+            Exchange exchange = entry.parse();
+            position += entry.consumed();
+            return Optional.of(exchange);
+        } catch (RecordingEntryParser.EndOfInputException e) {
+            unreadBytes = entry.consumed();
+            return Optional.empty();
+        } catch (MalformedMessageException e) {
+            unreadBytes = entry.consumed() + in.transferTo(OutputStream.nullOutputStream());
+            throw e.at(e.reason(), capped(position), capped(unreadBytes));
         }
     }
 
-    private static byte[] bytes(DataInputStream data, int length) throws IOException {
-        if (length < 0 || length > data.available()) {
-            throw new EOFException();
-        }
-        return data.readNBytes(length);
+    /** Returns the byte offset, from the start of the recording, of the first entry that {@link #next} has not returned. */
+    public long position() {
+        return position;
+    }
+
+    /**
+     * Returns the number of bytes from {@link #position} to the end of the recording once {@link #next} has stopped at a truncated
+     * or corrupt entry, and 0 otherwise.
+     */
+    public long unreadBytes() {
+        return unreadBytes;
+    }
+
+    private static int capped(long value) {
+        return (int) Math.min(value, Integer.MAX_VALUE);
     }
 
     @Override
