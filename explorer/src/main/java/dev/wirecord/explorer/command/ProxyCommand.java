@@ -8,7 +8,6 @@ import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +39,7 @@ import picocli.CommandLine.Spec;
             "  wirecord proxy localhost:9092 --record said.wirecord"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"1:The port is taken, or a file cannot be written.", ExitCodes.USAGE_HELP})
+        exitCodeList = {"1:The port is taken, or a file or the output cannot be written.", ExitCodes.USAGE_HELP})
 public final class ProxyCommand implements Callable<Integer> {
 
     @Spec
@@ -94,7 +93,11 @@ public final class ProxyCommand implements Callable<Integer> {
         CodecRegistry registry = CodecRegistry.load();
         TopicMessages topics = decoding.resolve(registry);
         var printer = shown.printer(registry, topics, output, names.form());
-        try (ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
+        LogLines.install(spec.commandLine().getErr());
+        // The proxy closes first, which passes its in-flight requests to the recording and the printer.
+        try (GracefulShutdown shutdown = new GracefulShutdown();
+                LivePrinter live = new LivePrinter(printer, spec.commandLine().getOut(), shutdown);
+                ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
             if (!topics.isEmpty()) {
                 // Listeners run after the client has the response, when it may already use the id on another
                 // connection.
@@ -103,12 +106,12 @@ public final class ProxyCommand implements Callable<Integer> {
             if (recording != null) {
                 cluster.record(recording);
             }
-            cluster.listen(printer);
+            cluster.listen(live);
             spec.commandLine()
                     .getErr()
                     .println("Clients that start at " + cluster.address() + " reach " + VisibleText.of(brokers)
                             + ". Ctrl-C ends it.");
-            new CountDownLatch(1).await();
+            shutdown.await();
             return ExitCodes.SOUND;
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
