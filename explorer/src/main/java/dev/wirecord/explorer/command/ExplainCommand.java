@@ -185,11 +185,11 @@ public final class ExplainCommand implements Callable<Integer> {
             for (; next.isPresent(); next = saved.next()) {
                 printer.accept(next.get());
             }
-            saved.losses().forEach(err::println);
-            if (isEmpty) {
+            saved.warnings().forEach(err::println);
+            if (isEmpty && !saved.isCorrupt() && !saved.isTruncated()) {
                 err.println("Nobody speaks Kafka's protocol in it.");
             }
-            return isEmpty ? ExitCodes.WRONG : ExitCodes.SOUND;
+            return isEmpty || saved.isCorrupt() ? ExitCodes.WRONG : ExitCodes.SOUND;
         }
     }
 

@@ -77,11 +77,13 @@ public final class MockCommand implements Callable<Integer> {
         if (brokers < 1) {
             throw refuse("--brokers is 1 or more, not " + brokers);
         }
+        LogLines.install(spec.commandLine().getErr());
         try (MockCluster kafka = MockCluster.start(brokers, port)) {
             topics.forEach(topic -> create(kafka, topic));
             PrintWriter out = spec.commandLine().getOut();
             if (recording != null) {
-                out.println("Loaded " + kafka.load(recording) + " record batches.");
+                out.println(
+                        "Loaded " + kafka.load(recording, spec.commandLine().getErr()::println) + " record batches.");
             }
             out.println("Clients start at " + kafka.address() + ". Ctrl-C ends it.");
             if (out.checkError()) {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
@@ -13,8 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -77,20 +74,12 @@ final class TimelineOptions {
     private int write(SavedConversation conversation, Predicate<Exchange> wanted, TimelinePages pages)
             throws IOException {
         PrintWriter err = spec.commandLine().getErr();
-        List<String> notes = new ArrayList<>();
-        boolean isDamaged = false;
-        try {
-            for (Optional<Exchange> next = conversation.next(); next.isPresent(); next = conversation.next()) {
-                if (wanted.test(next.get())) {
-                    pages.add(next.get());
-                }
+        for (Optional<Exchange> next = conversation.next(); next.isPresent(); next = conversation.next()) {
+            if (wanted.test(next.get())) {
+                pages.add(next.get());
             }
-        } catch (MalformedMessageException e) {
-            isDamaged = true;
-            notes.add("The file is damaged, and was read up to there: " + e.getMessage() + ".");
         }
-        notes.addAll(conversation.losses());
-        pages.finish(notes).stream().map(VisibleText::of).forEach(err::println);
+        pages.finish(conversation.warnings()).stream().map(VisibleText::of).forEach(err::println);
         if (pages.size() == 0) {
             err.println("No request is in it, so there are no pages.");
             return ExitCodes.WRONG;
@@ -102,6 +91,6 @@ final class TimelineOptions {
                         + VisibleText.of(requireNonNull(site)
                                 .resolve(TimelinePages.INDEX)
                                 .toString()));
-        return isDamaged ? ExitCodes.WRONG : ExitCodes.SOUND;
+        return conversation.isCorrupt() ? ExitCodes.WRONG : ExitCodes.SOUND;
     }
 }

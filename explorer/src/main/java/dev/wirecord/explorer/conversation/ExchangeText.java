@@ -18,6 +18,7 @@ import dev.wirecord.explorer.send.AnswerText;
 import dev.wirecord.explorer.send.ScalarText;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.record.DecompressionLimits;
@@ -82,7 +83,8 @@ public final class ExchangeText {
     /** The lines of an exchange, each with a line feed behind it. */
     public String lines(Exchange exchange) {
         ExchangeFacts facts = ExchangeFacts.of(registry, exchange);
-        String client = facts.client() + (facts.clientId().isEmpty() ? "" : " " + ScalarText.of(facts.clientId()));
+        String client = VisibleText.of(facts.client())
+                + (facts.clientId().isEmpty() ? "" : " " + ScalarText.of(facts.clientId()));
         String api = facts.api() + (facts.version() < 0 ? "" : " v" + facts.version());
         clientWidth = Math.max(clientWidth, client.length());
         apiWidth = Math.max(apiWidth, api.length());

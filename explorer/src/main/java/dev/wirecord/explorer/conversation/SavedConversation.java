@@ -3,6 +3,7 @@ package dev.wirecord.explorer.conversation;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingReader;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explorer.input.ForeignBytes;
 import dev.wirecord.net.capture.CaptureReader;
 import java.io.BufferedInputStream;
@@ -15,12 +16,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What clients and brokers have said, from a recording or from a capture of network packets. */
 public abstract class SavedConversation implements Closeable {
 
     /** How many bytes tell what a file is. */
     public static final int BEGINNING = 16;
+
+    private @Nullable MalformedMessageException corruption;
 
     SavedConversation() {}
 
@@ -39,7 +43,7 @@ public abstract class SavedConversation implements Closeable {
     /**
      * Begins to read a file, which is closed with the conversation.
      *
-     * @throws dev.wirecord.error.MalformedMessageException when it is none, or of a later format
+     * @throws MalformedMessageException when it is none, or of a later format
      */
     public static SavedConversation open(InputStream file, CodecRegistry registry) throws IOException {
         file.mark(BEGINNING);
@@ -50,11 +54,43 @@ public abstract class SavedConversation implements Closeable {
                 : new Captured(new CaptureReader(file, registry));
     }
 
-    /** The next exchange; nothing at the end, or where the file breaks off. */
-    public abstract Optional<Exchange> next() throws IOException;
+    /** Reads the next exchange; returns empty at the end of the file and at damage, which {@link #warnings} then describes. */
+    public final Optional<Exchange> next() throws IOException {
+        try {
+            return isCorrupt() ? Optional.empty() : read();
+        } catch (MalformedMessageException e) {
+            corruption = e;
+            return Optional.empty();
+        }
+    }
 
-    /** What the file does not tell, a sentence each. */
-    public abstract List<String> losses();
+    /** Returns whether reading stopped at corrupt bytes. A truncated file is not corrupt: it may still be being written. */
+    public final boolean isCorrupt() {
+        return corruption != null;
+    }
+
+    /** Returns whether a recording ended inside an entry. Captures report missing bytes as {@link #warnings} only. */
+    public boolean isTruncated() {
+        return false;
+    }
+
+    /** Returns one sentence for each part of the file that could not be read. */
+    public final List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (corruption != null) {
+            warnings.add("The file is damaged, and was read up to there: " + describe(corruption) + ".");
+        }
+        warnings.addAll(losses());
+        return warnings;
+    }
+
+    abstract Optional<Exchange> read() throws IOException;
+
+    abstract List<String> losses();
+
+    String describe(MalformedMessageException error) {
+        return String.valueOf(error.getMessage());
+    }
 
     private static final class Recorded extends SavedConversation {
 
@@ -65,13 +101,31 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        public Optional<Exchange> next() throws IOException {
+        Optional<Exchange> read() throws IOException {
             return recording.next();
         }
 
         @Override
-        public List<String> losses() {
-            return List.of();
+        public boolean isTruncated() {
+            return !isCorrupt() && recording.unreadBytes() > 0;
+        }
+
+        @Override
+        List<String> losses() {
+            return isTruncated()
+                    ? List.of("The recording is truncated: reading stopped at byte " + recording.position()
+                            + bytesLeft() + ".")
+                    : List.of();
+        }
+
+        @Override
+        String describe(MalformedMessageException error) {
+            // The exception's own numbers are capped at 2 GiB.
+            return "byte " + recording.position() + ": " + error.reason() + bytesLeft();
+        }
+
+        private String bytesLeft() {
+            return recording.unreadBytes() == 1 ? " (1 byte left)" : " (" + recording.unreadBytes() + " bytes left)";
         }
 
         @Override
@@ -89,12 +143,12 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        public Optional<Exchange> next() throws IOException {
+        Optional<Exchange> read() throws IOException {
             return capture.next();
         }
 
         @Override
-        public List<String> losses() {
+        List<String> losses() {
             List<String> losses = new ArrayList<>();
             int encrypted = capture.losses().encryptedConnections();
             long missing = capture.losses().missingBytes();

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.explorer.json.JsonSign;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ public record ForeignBytes(String name, String advice) {
     private static final int BATCH_OVERHEAD = 12;
 
     private static final String HTTP = "GET |POST |PUT |HEAD |OPTIONS |CONNECT |HTTP/1.|PRI * HTTP/2";
+    private static final String LIST_FILE = "\"wirecord explain -f FILE\" lists what it has.";
     private static final String PLAIN_LISTENER =
             "The port speaks TLS. Capture the decrypted bytes, or those of a listener without TLS.";
 
@@ -32,6 +34,7 @@ public record ForeignBytes(String name, String advice) {
         return tls(bytes)
                 .or(() -> http(bytes))
                 .or(() -> capture(bytes))
+                .or(() -> recording(bytes))
                 .or(() -> sasl(bytes))
                 .or(() -> segment(bytes))
                 .or(() -> text(bytes));
@@ -79,12 +82,25 @@ public record ForeignBytes(String name, String advice) {
 
     private static Optional<ForeignBytes> capture(byte[] bytes) {
         if (isCapture(bytes)) {
-            return Optional.of(new ForeignBytes("a capture file", "\"wirecord explain -f FILE\" lists what it has."));
+            return Optional.of(new ForeignBytes("a capture file", LIST_FILE));
         }
         if (startsWith(bytes, 0x1f, 0x8b)) {
             return Optional.of(new ForeignBytes("gzip", "Unpack it first."));
         }
         return Optional.empty();
+    }
+
+    private static Optional<ForeignBytes> recording(byte[] bytes) {
+        if (RecordingReader.isRecording(bytes)) {
+            return Optional.of(new ForeignBytes("a recording", LIST_FILE));
+        }
+        // As the start of a frame, these two bytes would be a negative size.
+        return startsWith(bytes, 0x89, 'W')
+                ? Optional.of(new ForeignBytes(
+                        "a recording with a truncated or corrupt header",
+                        "Reading stopped at byte 0 (" + bytes.length
+                                + " bytes left). Copy the file again, in binary mode."))
+                : Optional.empty();
     }
 
     private static boolean startsWith(byte[] bytes, int... start) {

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** A Kafka in memory. */
 public final class MockCluster implements AutoCloseable {
@@ -56,11 +57,12 @@ public final class MockCluster implements AutoCloseable {
     /**
      * Puts the records of a recording or a capture into topics.
      *
+     * @param warnings receives one sentence for each part of the file that could not be read
      * @return how many batches there were
      * @throws IOException when the file cannot be read
-     * @throws IllegalArgumentException when they are more than the mock can keep
+     * @throws InputException when the mock rejects a batch, for example because its checksum is wrong
      */
-    public int load(Path file) throws IOException {
+    public int load(Path file, Consumer<String> warnings) throws IOException {
         int count = 0;
         try (SavedConversation conversation =
                 SavedConversation.open(SavedConversation.contentOf(file), CodecRegistry.load())) {
@@ -71,6 +73,9 @@ public final class MockCluster implements AutoCloseable {
                     count++;
                 }
             }
+            conversation.warnings().forEach(warnings);
+        } catch (IllegalArgumentException e) {
+            throw new InputException("cannot load " + file + ": " + e.getMessage());
         }
         return count;
     }

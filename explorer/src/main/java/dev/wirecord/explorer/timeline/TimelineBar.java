@@ -56,7 +56,12 @@ public record TimelineBar(int place, int height, int wrong, int first, String te
     }
 
     private static int place(Duration since, Duration length) {
-        return length.isZero() ? 0 : (int) Math.min(COUNT - 1, since.toNanos() * (double) COUNT / length.toNanos());
+        return length.isZero() ? 0 : (int) Math.min(COUNT - 1, nanos(since) * COUNT / nanos(length));
+    }
+
+    /** Converts without overflow: a corrupt timestamp can be centuries away from the others. */
+    private static double nanos(Duration duration) {
+        return duration.toSeconds() * 1e9 + duration.toNanosPart();
     }
 
     private static int height(int count, int most) {

@@ -8,6 +8,8 @@ import dev.wirecord.net.MockBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +61,15 @@ class MockCommandTest {
         try (RunningCommand mock = RunningCommand.start("mock", "--port", "0", "--load", file.toString())) {
             assertEquals(List.of("first", "second"), consume(mock.await(START)));
         }
+
+        // A changed value no longer matches the CRC of its batch.
+        String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(file, content.replace("second", "sekond"), StandardCharsets.ISO_8859_1);
+        String error = Run.of("mock", "--port", "0", "--load", file.toString())
+                .expect(1)
+                .err();
+        assertTrue(error.startsWith("wirecord: cannot load " + file + ": "), error);
+        assertEquals(1, error.lines().count(), error);
     }
 
     @Test

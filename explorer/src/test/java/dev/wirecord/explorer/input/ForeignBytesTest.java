@@ -44,6 +44,7 @@ class ForeignBytesTest {
     @Test
     void files() {
         assertEquals("a capture file", name("d4c3b2a1020004000000"));
+        assertEquals("a recording", name("8957495245434f52440d0a01"));
         assertEquals("gzip", name("1f8b0800000000000003"));
         assertEquals("plain text", name("hello\n".getBytes(StandardCharsets.US_ASCII)));
     }
