@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -98,5 +100,27 @@ class ArchitectureTest {
                 assertEquals(Set.of(), imports, owner);
             }
         });
+    }
+
+    @Test
+    void theRootPackageHasOnlyPublicTypes() throws IOException {
+        try (Stream<Path> files = Files.list(SOURCES.resolve("dev/wirecord/net"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertTrue(
+                        file.endsWith("package-info.java")
+                                || Files.readString(file).contains("\npublic "),
+                        file.toString());
+            }
+        }
+    }
+
+    @Test
+    void thePipelineUsesNoSockets() throws IOException {
+        assertFalse(Objects.requireNonNull(arrows().get("dev.wirecord.net.internal.server"))
+                .contains("dev.wirecord.net.internal.transport"));
+        for (String name : List.of("Handler", "Request", "Response", "ClientSession", "RuleChain", "ResponseQueue")) {
+            String source = Files.readString(SOURCES.resolve("dev/wirecord/net/internal/dispatch/" + name + ".java"));
+            assertFalse(source.contains(".transport."), name);
+        }
     }
 }

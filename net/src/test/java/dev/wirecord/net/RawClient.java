@@ -23,7 +23,7 @@ final class RawClient implements Closeable {
     static final Frames FRAMES = new Frames(REGISTRY);
 
     private final Socket socket;
-    private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
+    private ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     private int correlationId;
 
     RawClient(String address) throws IOException {
@@ -56,7 +56,7 @@ final class RawClient implements Closeable {
     /** Sends everything that was added in one write. */
     RawClient send() throws IOException {
         unsent.writeTo(socket.getOutputStream());
-        unsent.reset();
+        unsent = new ByteArrayOutputStream();
         return this;
     }
 
