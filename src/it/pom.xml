@@ -70,6 +70,7 @@
           <projectsDirectory>${it.directory}/projects</projectsDirectory>
           <!-- The module in net/ builds these. -->
           <pomExcludes>
+            <pomExclude>fork/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
             <pomExclude>topics/pom.xml</pomExclude>

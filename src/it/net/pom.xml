@@ -51,6 +51,7 @@
           <cloneProjectsTo>${it.directory}/target/it-net</cloneProjectsTo>
           <pomExcludes combine.self="override"/>
           <pomIncludes>
+            <pomInclude>fork/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
             <pomInclude>topics/pom.xml</pomInclude>

@@ -37,8 +37,9 @@ public final class KafkaProxy implements ScriptedBroker {
     private final ProxyServer server;
     private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
-    KafkaProxy(List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls) {
-        dispatcher = new Dispatcher(CodecRegistry.load(), Threads.named("kafka-proxy"));
+    KafkaProxy(
+            List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls, CodecRegistry registry) {
+        dispatcher = new Dispatcher(registry, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
         server = new ProxyServer(brokers, listener, clusterTls, dispatcher);
     }

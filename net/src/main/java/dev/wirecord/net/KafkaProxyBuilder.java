@@ -1,5 +1,7 @@
 package dev.wirecord.net;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -31,6 +33,7 @@ public final class KafkaProxyBuilder {
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
     private @Nullable SSLContext clusterTls;
+    private @Nullable CodecRegistry registry;
     private ConnectionLimits limits =
             ConnectionLimits.DEFAULT.withMaxRequestBytes(ResponseFactory.LIMITS.maxFrameBytes());
 
@@ -71,6 +74,15 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxyBuilder clusterTls(SSLContext context) {
         clusterTls = Objects.requireNonNull(context, "context");
+        return this;
+    }
+
+    /**
+     * Sets the codecs for rules and exchanges; by default {@linkplain CodecRegistry#load() all that are found}. Kafka's own are
+     * used for the APIs that the registry lacks.
+     */
+    public KafkaProxyBuilder registry(CodecRegistry newRegistry) {
+        registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));
         return this;
     }
 
@@ -126,6 +138,6 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxy start() {
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
-        return new KafkaProxy(brokers, listener, clusterTls);
+        return new KafkaProxy(brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry);
     }
 }

@@ -1,6 +1,5 @@
 package dev.wirecord.net;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.cluster.BrokerPorts;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.transport.Threads;
@@ -117,7 +116,7 @@ public final class MockBroker implements ScriptedBroker {
         clock.onAdvance(() -> topics.retain(clock.millis()));
         Apis apis = new Apis(lock);
         behaviours.forEach(behaviour -> behaviour.serve(apis));
-        Dispatcher dispatcher = new Dispatcher(CodecRegistry.load(), threads);
+        Dispatcher dispatcher = new Dispatcher(options.registry(), threads);
         rules = dispatcher.rules();
         exchanges = new Exchanges(dispatcher);
         ports = new BrokerPorts(

@@ -1,5 +1,7 @@
 package dev.wirecord.net;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -34,6 +36,7 @@ public final class MockBrokerBuilder {
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
     private @Nullable SaslUsers users;
+    private @Nullable CodecRegistry registry;
     private ConnectionLimits limits = ConnectionLimits.DEFAULT;
 
     MockBrokerBuilder() {}
@@ -52,6 +55,10 @@ public final class MockBrokerBuilder {
 
     long maxStoredBytes() {
         return maxStoredBytes;
+    }
+
+    CodecRegistry registry() {
+        return registry == null ? CodecRegistry.load() : registry;
     }
 
     ListenerConfig listener() {
@@ -144,6 +151,16 @@ public final class MockBrokerBuilder {
     /** Lets in only these users. Without this, nobody has to log in. */
     public MockBrokerBuilder sasl(SaslUsers newUsers) {
         users = Objects.requireNonNull(newUsers, "users");
+        return this;
+    }
+
+    /**
+     * Sets the codecs for rules and exchanges; by default {@linkplain CodecRegistry#load() all that are found}. Kafka's own are
+     * used for the APIs that the registry lacks. For built-in handling, a message that the registry replaces is
+     * converted to Kafka's in the nearest version that Kafka has.
+     */
+    public MockBrokerBuilder registry(CodecRegistry newRegistry) {
+        registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));
         return this;
     }
 

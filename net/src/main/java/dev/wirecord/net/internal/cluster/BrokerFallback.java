@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.cluster;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
@@ -18,12 +19,14 @@ import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** One broker of a mock, below its rules. */
 final class BrokerFallback implements Fallback {
@@ -42,16 +45,23 @@ final class BrokerFallback implements Fallback {
     private final String clusterId;
     private final Apis apis;
     private final Dispatcher dispatcher;
-    private final Map<Integer, Versions> versions;
+    private final Map<Integer, Versions> versions = new HashMap<>();
+
+    /** The APIs for which rules see other records than the built-in handlers do. */
+    private final Set<Integer> replaced = new HashSet<>();
 
     BrokerFallback(int broker, String clusterId, Apis apis, Dispatcher dispatcher) {
         this.broker = broker;
         this.clusterId = clusterId;
         this.apis = apis;
         this.dispatcher = dispatcher;
-        this.versions = apis.types().stream()
-                .map(dispatcher.registry()::codec)
-                .collect(Collectors.toMap(MessageCodec::apiKey, codec -> stable(codec.schema())));
+        for (Class<?> type : apis.types()) {
+            int apiKey = Catalog.REGISTRY.codec(type).apiKey();
+            versions.put(apiKey, stable(dispatcher.registry().request(apiKey).schema()));
+            if (!dispatcher.registry().api(apiKey).equals(Catalog.REGISTRY.api(apiKey))) {
+                replaced.add(apiKey);
+            }
+        }
     }
 
     /** Returns the versions of an API without an unstable one, which brokers do not offer either. */
@@ -92,17 +102,38 @@ final class BrokerFallback implements Fallback {
         if (!serves(request.id().apiKey())) {
             return Fallback.NONE.handle(request);
         }
+        int apiKey = request.id().apiKey();
         RequestFrame<?> decoded = request.decode();
         String clientId = Objects.requireNonNullElse(decoded.header().clientId(), "");
         Caller caller = new Caller(
                 broker, request.id().apiVersion(), clientId, request.exchange().client());
         try {
-            return apis.handle(decoded.body(), caller).orElseThrow().thenApply(Response.Body::new);
+            return (replaced.contains(apiKey)
+                            ? handleReplaced(apiKey, decoded.body(), caller)
+                            : apis.handle(decoded.body(), caller).orElseThrow())
+                    .thenApply(Response.Body::new);
         } catch (Refusal e) {
             LOG.log(Level.DEBUG, "Rejected " + request, e);
             return dispatcher.responses().error(request, e.error()).now();
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Converts the records of a fork to Kafka's and back, in the nearest version that Kafka has. */
+    private CompletionStage<Object> handleReplaced(int apiKey, Object request, Caller caller) {
+        CodecRegistry fork = dispatcher.registry();
+        Versions known = stable(Catalog.REGISTRY.request(apiKey).schema());
+        int version = Math.max(known.lowest(), Math.min(caller.version(), known.highest()));
+        return apis.handle(
+                        convert(request, version, fork.request(apiKey), Catalog.REGISTRY.request(apiKey)),
+                        new Caller(broker, version, caller.clientId(), caller.address()))
+                .orElseThrow()
+                .thenApply(response ->
+                        convert(response, version, Catalog.REGISTRY.response(apiKey), fork.response(apiKey)));
+    }
+
+    private static <T> Object convert(Object message, int version, MessageCodec<T> from, MessageCodec<?> to) {
+        return to.at(version).decode(from.at(version).encode(from.recordType().cast(message)));
     }
 }

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Keeps clients behind the proxy, by rewriting broker addresses and offered versions. All else passes undecoded. Thread-safe. */
 final class ResponseRewriter {
@@ -38,9 +39,12 @@ final class ResponseRewriter {
 
     /** Returns the response for the client, which is the broker's own if nothing changes or it cannot be decoded. */
     Response rewrite(Request request, ByteBuffer frame) {
+        boolean isOffer = request.id().apiKey() == ApiKeys.API_VERSIONS;
+        // Outside the try, so that a rule for a record that the registry lacks is reported.
+        Set<Integer> apisWithRules = isOffer ? dispatcher.apisWithRules() : Set.of();
         try {
-            return request.id().apiKey() == ApiKeys.API_VERSIONS
-                    ? narrow(request, frame)
+            return isOffer
+                    ? narrow(request, frame, apisWithRules)
                     : new Response.Frame(replaceAddresses(request.exchange(), frame));
         } catch (KafkaCodecException e) {
             dispatcher.countUndecoded(request, e);
@@ -68,10 +72,10 @@ final class ResponseRewriter {
         return known.replace(exchange, frame);
     }
 
-    private Response narrow(Request request, ByteBuffer frame) {
+    private Response narrow(Request request, ByteBuffer frame, Set<Integer> apisWithRules) {
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 request.exchange().response(Catalog.FRAMES, frame).body();
-        return ResponseFactory.builtIn(request, VersionLimits.narrow(offer, registry, dispatcher.apisWithRules()));
+        return ResponseFactory.builtIn(request, VersionLimits.narrow(offer, registry, apisWithRules));
     }
 
     /** Returns whether a response can be forwarded before its end has arrived. */
