@@ -130,6 +130,7 @@ class RequestContextTest {
                 assertTrue(other.listGroups().all().get().isEmpty());
             }
         }
+        Manual.requireExample("rules.md", RequestContextTest.class);
     }
 
     private <T> T note(RequestContext context, T result) {
