@@ -18,8 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code wirecord proxy} in its own JVM, because signals and pipes belong to a process. */
 class ProxyProcessTest {
@@ -37,11 +35,8 @@ class ProxyProcessTest {
     void start() throws Exception {
         broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         broker.setSoTimeout(TIMEOUT_MS);
-        // A build that runs in the background ignores SIGINT, and its children would inherit that.
+
         proxy = new ProcessBuilder(
-                        "perl",
-                        "-e",
-                        "$SIG{INT} = 'DEFAULT'; exec @ARGV",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
@@ -67,13 +62,13 @@ class ProxyProcessTest {
         client.close();
     }
 
-    @ParameterizedTest
-    @CsvSource({"INT, 130", "TERM, 143"})
-    void aSignalKeepsInFlightRequests(String signal, int exitCode) throws Exception {
+    /** SIGINT runs the same shutdown hook, but a build in the background ignores it, and so do its children. */
+    @Test
+    void aSignalKeepsInFlightRequests() throws Exception {
         try (Socket upstream = sendThreeRequests(0)) {
-            signal(signal);
+            terminate();
 
-            assertExit(exitCode);
+            assertExit(143);
             assertEquals(-1, upstream.getInputStream().read());
             assertEquals(3, unanswered(recorded()));
             assertEquals(3, unanswered(new String(proxy.getInputStream().readAllBytes(), StandardCharsets.UTF_8)));
@@ -86,7 +81,7 @@ class ProxyProcessTest {
         try (Socket upstream = sendThreeRequests(Short.MAX_VALUE)) {
             respondToFirst(upstream);
             await(() -> proxy.getInputStream().available() > 0);
-            signal("TERM");
+            terminate();
 
             assertExit(143);
             assertEquals(2, unanswered(recorded()));
@@ -108,7 +103,7 @@ class ProxyProcessTest {
     void aWarningOfTheLibraryIsOneLine() throws Exception {
         client.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         await(() -> errors().contains("wirecord: warning: "));
-        signal("TERM");
+        terminate();
 
         assertExit(143);
         assertTrue(errors().matches("(?s).*Ctrl-C ends it.\nwirecord: warning: [^\n]+\n"), errors());
@@ -135,8 +130,9 @@ class ProxyProcessTest {
                 .write(ByteBuffer.allocate(14).putInt(10).putInt(1).array());
     }
 
-    private void signal(String name) throws IOException {
-        new ProcessBuilder("sh", "-c", "kill -" + name + " " + proxy.pid()).start();
+    /** Sends SIGTERM. Process.destroy would also close the pipes. */
+    private void terminate() {
+        assertTrue(proxy.toHandle().destroy());
     }
 
     private void assertExit(int code) throws Exception {
