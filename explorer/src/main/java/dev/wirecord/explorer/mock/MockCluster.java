@@ -60,7 +60,7 @@ public final class MockCluster implements AutoCloseable {
      * @param warnings receives one sentence for each part of the file that could not be read
      * @return how many batches there were
      * @throws IOException when the file cannot be read
-     * @throws InputException when the mock rejects a batch, for example because its checksum is wrong
+     * @throws InputException when the file is corrupt, or the mock rejects a batch
      */
     public int load(Path file, Consumer<String> warnings) throws IOException {
         int count = 0;
@@ -74,6 +74,9 @@ public final class MockCluster implements AutoCloseable {
                 }
             }
             conversation.warnings().forEach(warnings);
+            if (conversation.isCorrupt()) {
+                throw new InputException("cannot load " + file + ": it is corrupt");
+            }
         } catch (IllegalArgumentException e) {
             throw new InputException("cannot load " + file + ": " + e.getMessage());
         }

@@ -85,6 +85,13 @@ class DamagedRecordingCommandsTest {
         assertEquals("ListGroups", json.json().get("api").textValue());
         assertTrue(Files.readString(folder.resolve("index.html")).contains(message));
         assertTrue(Files.readString(Path.of("..", "src", "site", "command.md")).contains(message));
+        if (exitCode != 0) {
+            assertTrue(Run.of("mock", "--port", "0", "--load", file)
+                    .expect(exitCode)
+                    .err()
+                    .contains(message));
+            return;
+        }
         try (RunningCommand mock = RunningCommand.start("mock", "--port", "0", "--load", file)) {
             assertEquals(message, mock.await("(.*)\\s+Loaded 0"));
         }
