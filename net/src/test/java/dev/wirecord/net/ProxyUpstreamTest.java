@@ -99,6 +99,17 @@ class ProxyUpstreamTest {
     }
 
     @Test
+    void bootstrapReturnsToASlowBrokerIfTheOthersAreDown() throws Exception {
+        kafka.stopBroker(2);
+        kafka.stopBroker(3);
+        kafka.on(ApiVersionsRequest.class).onCall(1).answerLater(request -> new CompletableFuture<>());
+        try (KafkaProxy proxy = KafkaProxy.to(kafka.address());
+                RawClient client = new RawClient(proxy.address())) {
+            assertEquals(1, client.add(0, API_VERSIONS).send().readCorrelationId());
+        }
+    }
+
+    @Test
     void nothingButTheFirstApiVersionsIsReplayed() throws Exception {
         kafka.on(HeartbeatRequest.class).disconnect(Moment.AFTER_HANDLING);
         kafka.on(ApiVersionsRequest.class).onCall(2).disconnect(Moment.AFTER_HANDLING);

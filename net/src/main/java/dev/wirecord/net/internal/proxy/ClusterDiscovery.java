@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Fetches Metadata when a proxy starts, so that clients from before a restart find the brokers' ports open again. */
 final class ClusterDiscovery {
     private static final Logger LOG = System.getLogger(ClusterDiscovery.class.getName());
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String CLIENT_ID = "wirecord-proxy";
 
     private final ProxiedCluster cluster;
@@ -57,7 +59,7 @@ final class ClusterDiscovery {
     private static List<BrokerAddress> fetchBrokers(UpstreamConnection broker) throws IOException {
         ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
         Optional<ByteBuffer> probed = broker.probe(apiVersions);
-        ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions);
+        ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions, TIMEOUT);
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 Catalog.FRAMES.decodeResponse(frame, ApiKeys.API_VERSIONS, 0).body();
 
@@ -67,7 +69,7 @@ final class ClusterDiscovery {
                         .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
                         .toList())
                 .bestFor(request);
-        frame = broker.call(encode(ApiKeys.METADATA, version, request));
+        frame = broker.call(encode(ApiKeys.METADATA, version, request), TIMEOUT);
         MetadataResponse metadata = (MetadataResponse)
                 Catalog.FRAMES.decodeResponse(frame, ApiKeys.METADATA, version).body();
         return metadata.brokers().stream()
@@ -81,7 +83,7 @@ final class ClusterDiscovery {
 
     /** Waits briefly for the discovery, so that a response that names a single broker does not give it another one's port. */
     synchronized void await() {
-        Monitors.await(this, () -> running == null, UpstreamConnection.FAILOVER_TIMEOUT.toNanos());
+        Monitors.await(this, () -> running == null, TIMEOUT.toNanos());
     }
 
     synchronized void stop() {

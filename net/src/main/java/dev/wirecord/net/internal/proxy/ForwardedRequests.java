@@ -74,6 +74,10 @@ final class ForwardedRequests {
         pending.remove(request);
     }
 
+    synchronized boolean hasPending() {
+        return !pending.isEmpty();
+    }
+
     /** Returns whether a request was forwarded whose arrival no response confirms. */
     synchronized boolean hasAcksZero() {
         return acksZeroCount > 0;

@@ -128,7 +128,8 @@ final class Upstream implements RuleChain.Terminal {
             logFailure(e);
         } finally {
             broker.close();
-            if (!hasResponded) {
+            boolean hasPending = forwarded.hasPending();
+            if (hasPending && !hasResponded) {
                 broker.demote();
             }
             synchronized (this) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 /** A connection to the first working one of a port's upstream addresses. One thread connects, and any may close. */
 final class UpstreamConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(UpstreamConnection.class.getName());
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration LAST_CANDIDATE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Short enough for a client to reach the next candidate before its own timeout. */
-    static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
 
     private record Connected(Endpoint address, Transport transport, FrameInput frames) {}
 
@@ -36,6 +37,10 @@ final class UpstreamConnection implements AutoCloseable {
     private final ProxiedCluster cluster;
     private final @Nullable SSLContext tls;
     private final Queue<Endpoint> candidates;
+
+    /** Whether a candidate that timed out has been queued again, in case all others turn out to be down. */
+    private boolean hasRetry;
+
     private volatile @Nullable Connected current;
     private volatile boolean isClosed;
 
@@ -54,8 +59,7 @@ final class UpstreamConnection implements AutoCloseable {
                 if (cluster.isOwn(address)) {
                     throw new IOException("Cannot connect to " + address + ": it is a port of this proxy");
                 }
-                Transport transport =
-                        Dialer.dial(address, tls, Deadline.in(hasAlternative() ? FAILOVER_TIMEOUT : CONNECT_TIMEOUT));
+                Transport transport = Dialer.dial(address, tls, Deadline.in(timeout()));
                 current = new Connected(address, transport, FrameInput.responses(transport.in()));
                 if (isClosed) {
                     transport.close();
@@ -67,6 +71,11 @@ final class UpstreamConnection implements AutoCloseable {
             }
         }
         throw new IOException("no upstream broker is reachable");
+    }
+
+    private Duration timeout() {
+        boolean hasUntried = candidates.size() > (hasRetry ? 1 : 0);
+        return hasUntried ? FAILOVER_TIMEOUT : LAST_CANDIDATE_TIMEOUT;
     }
 
     boolean hasAlternative() {
@@ -81,11 +90,15 @@ final class UpstreamConnection implements AutoCloseable {
     Optional<ByteBuffer> probe(ByteBuffer apiVersions) throws IOException {
         while (hasAlternative()) {
             try {
-                return Optional.of(call(apiVersions));
+                return Optional.of(call(apiVersions, timeout()));
             } catch (IOException | KafkaCodecException e) {
                 LOG.log(
                         isClosed ? Level.DEBUG : Level.WARNING,
                         "Broker " + this + " did not respond to ApiVersions, trying the next one: " + e.getMessage());
+                if (e instanceof SocketTimeoutException && !hasRetry) {
+                    hasRetry = true;
+                    candidates.add(connected().address());
+                }
                 demote();
                 transport().close();
                 connect();
@@ -95,8 +108,8 @@ final class UpstreamConnection implements AutoCloseable {
     }
 
     /** Sends a request and waits for its response, while no other request is in flight. */
-    ByteBuffer call(ByteBuffer request) throws IOException {
-        transport().setReadTimeout(FAILOVER_TIMEOUT);
+    ByteBuffer call(ByteBuffer request, Duration timeout) throws IOException {
+        transport().setReadTimeout(timeout);
         transport().write(request);
         if (!frames().next(ResponseFactory.LIMITS)) {
             throw new EOFException("it closed the connection");
