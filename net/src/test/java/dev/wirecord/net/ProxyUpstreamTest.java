@@ -42,6 +42,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The proxy in front of brokers that are dead, newer, unusual or the proxy itself. */
 class ProxyUpstreamTest {
@@ -212,6 +214,70 @@ class ProxyUpstreamTest {
                 assertEquals(List.of(), looping.readUntilClosed());
             }
             assertEquals(1, log.await("it is a port of this proxy").size());
+        }
+    }
+
+    @Test
+    void aWithheldResponseDoesNotHideThatTheBrokerIsGone() throws Exception {
+        try (KafkaProxy proxy = KafkaProxy.to(firstBroker());
+                RawClient client = new RawClient(proxy.address())) {
+            proxy.on(HeartbeatRequest.class).answerLater(request -> new CompletableFuture<>());
+            client.add(0, HEARTBEAT).send();
+            proxy.verify(MockRequests.TIMEOUT);
+
+            kafka.stopBroker(1);
+
+            assertEquals(List.of(), client.readUntilClosed());
+        }
+    }
+
+    @Test
+    void aHalfCloseWaitsForAHandlerAlthoughTheBrokerHasClosed() throws Exception {
+        try (KafkaProxy proxy = KafkaProxy.to(firstBroker());
+                RawClient client = new RawClient(proxy.address())) {
+            proxy.on(HeartbeatRequest.class)
+                    .answerLater(request -> new CompletableFuture<HeartbeatResponse>()
+                            .completeOnTimeout(new HeartbeatResponseBuilder().build(), 1500, TimeUnit.MILLISECONDS));
+            client.add(0, HEARTBEAT).send().socket().shutdownOutput();
+
+            assertEquals(List.of(1), client.readUntilClosed());
+        }
+    }
+
+    @Test
+    void aHalfCloseKeepsTheResponsesOfATls12Broker(@TempDir Path folder) throws Exception {
+        TestCertificate certificate = TestCertificate.create(folder);
+        try (MockBroker secure =
+                        MockBroker.builder().tls(certificate.identity()).start();
+                KafkaProxy proxy = KafkaProxy.builder(secure.address())
+                        .clusterTls(certificate.trust("TLSv1.2"))
+                        .start();
+                RawClient client = new RawClient(proxy.address())) {
+            secure.topic("orders").create(1);
+            client.repeat(2, 12, MockRequests.fetch("orders", 1, 200))
+                    .send()
+                    .socket()
+                    .shutdownOutput();
+
+            assertEquals(List.of(1, 2), client.readUntilClosed());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000_000})
+    void aTruncatedResponseIsLogged(int size) throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                StubBroker broker = StubBroker.start(peer -> peer.write(ByteBuffer.allocate(20)
+                        .putInt(size)
+                        .putInt(peer.read().correlationId())
+                        .array()));
+                KafkaProxy proxy = KafkaProxy.to(broker.address());
+                RawClient client = new RawClient(proxy.address())) {
+            assertEquals(List.of(), client.add(0, HEARTBEAT).send().readUntilClosed());
+            assertEquals(
+                    1,
+                    log.await(broker.address() + ": it was closed in the middle of a response")
+                            .size());
         }
     }
 

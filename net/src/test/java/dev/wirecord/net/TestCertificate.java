@@ -47,21 +47,25 @@ record TestCertificate(Path keyStore) {
 
     /** What a client needs to trust the certificate. */
     SSLContext trust() throws Exception {
-        return context(false);
+        return trust("TLS");
+    }
+
+    SSLContext trust(String protocol) throws Exception {
+        return context(false, protocol);
     }
 
     /** What the certificate's owner needs, who trusts nobody else. */
     SSLContext identity() throws Exception {
-        return context(true);
+        return context(true, "TLS");
     }
 
-    private SSLContext context(boolean withKey) throws Exception {
+    private SSLContext context(boolean withKey, String protocol) throws Exception {
         KeyStore store = KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, PASSWORD.toCharArray());
-        SSLContext context = SSLContext.getInstance("TLS");
+        SSLContext context = SSLContext.getInstance(protocol);
         context.init(withKey ? keys.getKeyManagers() : null, trust.getTrustManagers(), null);
         return context;
     }

@@ -80,6 +80,7 @@ public final class ClientSocket {
         FrameInput frames = FrameInput.requests(transport.in());
         while (queue.acceptsRequests()) {
             if (!frames.next(ANY_SIZE)) {
+                stopReading();
                 onEndOfInput.run();
                 return;
             }
@@ -126,11 +127,13 @@ public final class ClientSocket {
         }
     }
 
+    private synchronized void stopReading() {
+        isReading = false;
+        notifyAll();
+    }
+
     private void finish() {
-        synchronized (this) {
-            isReading = false;
-            notifyAll();
-        }
+        stopReading();
         boolean wasEndedByClient = queue.acceptsRequests();
         if (wasEndedByClient && !queue.awaitEmpty(LINGER)) {
             // Most likely the client is gone, and a test that awaits its request should not wait for the drain timeout.
@@ -140,8 +143,20 @@ public final class ClientSocket {
         queue.unsent().forEach(request -> dispatcher.log().finish(request.exchange()));
     }
 
-    /** Stops handling requests, waits until the responses that are due have been sent, and closes the connection. */
-    public void closeAfterResponses() {
+    /** Closes the connection because its upstream is gone, with little patience for responses that a rule withholds. */
+    public void closeSoon() {
+        synchronized (this) {
+            if (!isReading) {
+                // The client ended the connection first, and is owed its responses.
+                return;
+            }
+        }
+        queue.rejectRequests();
+        queue.awaitEmpty(LINGER);
+        shutdown();
+    }
+
+    private void closeAfterResponses() {
         queue.rejectRequests();
         if (!queue.awaitEmpty(DRAIN_TIMEOUT)) {
             LOG.log(

@@ -14,6 +14,8 @@ import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,24 +90,20 @@ final class ResponseRewriter {
                 && !dispatcher.log().hasListeners();
     }
 
-    /** Returns the current frame as a response that reads it from the broker while it is written. */
-    Response.Streamed stream(Request request, FrameInput frames) {
-        return client -> {
-            int size = Integer.BYTES + frames.size();
-            ByteBuffer copy = size <= MAX_KEPT_BYTES ? ByteBuffer.allocate(size) : null;
-            StreamedFrame frame = frames.passTo(client, copy);
-            if (request.id().apiKey() == ApiKeys.FETCH) {
-                try {
-                    StreamedFetch.pass(
-                            registry.response(ApiKeys.FETCH).schema(),
-                            request.id().apiVersion(),
-                            frame);
-                } catch (KafkaCodecException e) {
-                    dispatcher.countUndecoded(request, e);
-                }
+    /** Forwards the current frame while it arrives, and returns a copy if it is small enough to keep. */
+    Optional<ByteBuffer> stream(Request request, FrameInput frames, OutputStream client) throws IOException {
+        int size = Integer.BYTES + frames.size();
+        ByteBuffer copy = size <= MAX_KEPT_BYTES ? ByteBuffer.allocate(size) : null;
+        StreamedFrame frame = frames.passTo(client, copy);
+        if (request.id().apiKey() == ApiKeys.FETCH) {
+            try {
+                StreamedFetch.pass(
+                        registry.response(ApiKeys.FETCH).schema(), request.id().apiVersion(), frame);
+            } catch (KafkaCodecException e) {
+                dispatcher.countUndecoded(request, e);
             }
-            frame.end();
-            return Optional.ofNullable(copy).map(ByteBuffer::flip);
-        };
+        }
+        frame.end();
+        return Optional.ofNullable(copy).map(ByteBuffer::flip);
     }
 }

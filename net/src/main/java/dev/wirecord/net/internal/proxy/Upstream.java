@@ -11,6 +11,7 @@ import dev.wirecord.net.internal.dispatch.RuleChain;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger;
@@ -137,7 +138,10 @@ final class Upstream implements RuleChain.Terminal {
                 notifyAll();
             }
             forwarded.close();
-            client.closeAfterResponses();
+            // A pending request closes the connection in its turn.
+            if (!hasPending) {
+                client.closeSoon();
+            }
         }
     }
 
@@ -150,7 +154,7 @@ final class Upstream implements RuleChain.Terminal {
         }
         Request request = match.request();
         if (frames.size() > MAX_BUFFERED_BYTES && match.isOldest() && rewriter.canStream(request)) {
-            match.response().complete(rewriter.stream(request, frames));
+            match.response().complete(stream(request, frames));
         } else {
             ByteBuffer frame = frames.whole();
             try {
@@ -164,13 +168,31 @@ final class Upstream implements RuleChain.Terminal {
         return !match.isOldest() || client.awaitSent(request);
     }
 
-    private void logFailure(Throwable cause) {
-        Transport.logFailure("Closed the connection to broker " + broker, cause);
+    private Response.Streamed stream(Request request, FrameInput frames) {
+        return out -> {
+            try {
+                return rewriter.stream(request, frames, out);
+            } catch (EOFException e) {
+                logFailure(e);
+                throw e;
+            }
+        };
     }
 
-    /** Passes the client's half-close on. */
+    private void logFailure(Throwable cause) {
+        String message = "Closed the connection to broker " + broker;
+        if (cause instanceof EOFException) {
+            LOG.log(Level.WARNING, message + ": " + cause.getMessage());
+        } else {
+            Transport.logFailure(message, cause);
+        }
+    }
+
+    /** Passes the client's half-close on, except over TLS: in TLS 1.2 that would discard the remaining responses. */
     void endOutput() {
-        broker.transport().endOutput();
+        if (!broker.usesTls()) {
+            broker.transport().endOutput();
+        }
     }
 
     /** Waits until the broker has read all acks=0 requests, which it shows by closing its side. */
@@ -178,7 +200,7 @@ final class Upstream implements RuleChain.Terminal {
         if (!forwarded.hasAcksZero()) {
             return;
         }
-        endOutput();
+        broker.transport().endOutput();
         if (!awaitEndOfResponses() && !dispatcher.threads().isShutdown()) {
             LOG.log(
                     Level.WARNING,

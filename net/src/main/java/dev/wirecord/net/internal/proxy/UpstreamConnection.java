@@ -127,6 +127,10 @@ final class UpstreamConnection implements AutoCloseable {
         port.demote(connected().address());
     }
 
+    boolean usesTls() {
+        return tls != null;
+    }
+
     Transport transport() {
         return connected().transport();
     }
