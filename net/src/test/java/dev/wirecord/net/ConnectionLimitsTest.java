@@ -139,6 +139,40 @@ class ConnectionLimitsTest {
     }
 
     @Test
+    void idleTimeoutAlsoAppliesWhileARequestWaitsForABroker() throws Exception {
+        Duration timeout = Duration.ofSeconds(1);
+        try (MockBroker mock = MockBroker.builder().idleTimeout(timeout).start();
+                KafkaProxy proxy = KafkaProxy.builder(upstream.address())
+                        .idleTimeout(timeout)
+                        .start();
+                RawClient polling = new RawClient(mock.address());
+                RawClient producing = new RawClient(proxy.address())) {
+            mock.topic("orders").create(1);
+            polling.add(12, MockRequests.fetch("orders", 1, Integer.MAX_VALUE))
+                    .add(0, HEARTBEAT)
+                    .send();
+            producing.add(1, METADATA).send().readCorrelationId();
+            upstream.on(HeartbeatRequest.class).delay(Duration.ofHours(1));
+            producing
+                    .add(0, HEARTBEAT)
+                    .add(
+                            3,
+                            MockRequests.produce("orders", new RecordBatchBuilder(), "x".repeat(16 << 20))
+                                    .build())
+                    .send();
+            proxy.broker(1).silence();
+            try (RawClient silenced = new RawClient(proxy.broker(1).address())) {
+                silenced.add(0, HEARTBEAT).send();
+
+                for (RawClient client : List.of(polling, producing, silenced)) {
+                    assertEquals(List.of(), client.readUntilClosed());
+                    assertLogged(client, "idleTimeout of 1 s exceeded");
+                }
+            }
+        }
+    }
+
+    @Test
     void aClientThatDoesNotReadBlocksNeitherManyThreadsNorTheCompletingOne() throws Exception {
         int count = 900;
         Queue<CompletableFuture<MetadataResponse>> due = new ConcurrentLinkedQueue<>();

@@ -36,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -196,6 +197,23 @@ class ResponseOrderTest {
             due.parallelStream().forEach(response -> response.complete(new HeartbeatResponseBuilder().build()));
 
             assertEquals(IntStream.rangeClosed(1, 400).boxed().toList(), client.readUntilClosed());
+        }
+    }
+
+    @Test
+    void aHandlerThatRestoresAnInterruptDoesNotCloseTheConnection() throws Exception {
+        mock.on(HeartbeatRequest.class).answer(request -> {
+            Thread.currentThread().interrupt();
+            return new HeartbeatResponseBuilder().build();
+        });
+        try (RawClient client = connect(Target.MOCK)) {
+            client.add(0, HEARTBEAT)
+                    .repeat(2, VERSION, longPoll())
+                    .send()
+                    .socket()
+                    .shutdownOutput();
+
+            assertEquals(List.of(1, 2, 3), client.readUntilClosed());
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one connection as the pipeline sees it, without the socket. Thread-safe. */
@@ -29,14 +30,25 @@ public final class ClientSession {
     private final InetSocketAddress remoteAddress;
     private final OptionalInt brokerId;
     private final Optional<X509Certificate> certificate;
+    private final Consumer<Boolean> busy;
     private volatile @Nullable String principal;
     private volatile boolean isDraining;
     private boolean isClosed;
 
-    ClientSession(InetSocketAddress remoteAddress, OptionalInt brokerId, Optional<X509Certificate> certificate) {
+    ClientSession(
+            InetSocketAddress remoteAddress,
+            OptionalInt brokerId,
+            Optional<X509Certificate> certificate,
+            Consumer<Boolean> busy) {
+        this.busy = busy;
         this.remoteAddress = remoteAddress;
         this.brokerId = brokerId;
         this.certificate = certificate;
+    }
+
+    /** Suspends or resumes the idle timeout. A request starts busy; a stage that waits for a broker clears that. */
+    public void setBusy(boolean isBusy) {
+        busy.accept(isBusy);
     }
 
     /** Sets the principal of all later requests. */
@@ -72,6 +84,7 @@ public final class ClientSession {
      */
     public void await(CompletableFuture<?> future) throws IOException {
         if (!future.isDone()) {
+            setBusy(false);
             var unused = future.whenComplete((result, error) -> wake());
             await(future::isDone, Long.MAX_VALUE);
         }

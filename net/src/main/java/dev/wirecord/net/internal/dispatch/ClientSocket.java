@@ -46,7 +46,8 @@ public final class ClientSocket {
         this.transport = transport;
         this.limits = limits;
         this.dispatcher = dispatcher;
-        this.session = new ClientSession(transport.remoteAddress(), brokerId, transport.handshake());
+        this.session = new ClientSession(
+                transport.remoteAddress(), brokerId, transport.handshake(), transport.activity()::setBusy);
         this.conversation = new Conversation(transport.peer().toString());
         this.queue = new ResponseQueue(limits.maxInFlightRequests());
         this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
@@ -69,7 +70,7 @@ public final class ClientSocket {
             readRequests(pipeline, onEndOfInput);
         } catch (SocketException e) {
             // After a reset no response can be delivered.
-            transport.close();
+            stop();
             throw e;
         } finally {
             finish();
@@ -112,7 +113,7 @@ public final class ClientSocket {
             dispatcher.log().finish(request.exchange());
             return;
         }
-        transport.activity().setBusy(true);
+        session.setBusy(true);
         try {
             dispatcher.log().add(request.exchange());
             responder.respond(request, pipeline.handle(request));
@@ -120,7 +121,9 @@ public final class ClientSocket {
             responder.respond(request, Response.close().now());
             throw e;
         } finally {
-            transport.activity().setBusy(false);
+            session.setBusy(false);
+            // An interrupt that a handler restored would end the next wait. Closing does not rely on the flag.
+            Thread.interrupted();
         }
         if (request.isLast()) {
             queue.rejectRequests();

@@ -39,7 +39,9 @@ final class ProxyConnection {
 
     private CompletionStage<Response> handle(Request request) throws IOException {
         request.session().pause(port.delay());
+        request.session().setBusy(false);
         port.awaitNotSilent();
+        request.session().setBusy(true);
         return rules.handle(request);
     }
 }

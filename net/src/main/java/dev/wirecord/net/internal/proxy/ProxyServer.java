@@ -71,6 +71,8 @@ public final class ProxyServer {
         // The TLS handshake comes first, so that a client without a certificate holds no connection to a broker.
         ClientSocket client = new ClientSocket(transport, port.brokerId(), limits, dispatcher);
         try (UpstreamConnection broker = new UpstreamConnection(port, cluster, clusterTls)) {
+            // This ends a write to a broker that does not read.
+            transport.onClose(broker::close);
             connections.put(client, broker);
             new ProxyConnection(client, broker, port, dispatcher, rewriter).serve();
         } finally {

@@ -102,6 +102,7 @@ final class Upstream implements RuleChain.Terminal {
         if (!request.exchange().isToken() && !dispatcher.knows(request.id())) {
             dispatcher.countUndecoded(request, null);
         }
+        request.session().setBusy(false);
         CompletionStage<Response> response = forwarded.add(request);
         try {
             broker.transport().write(request.exchange().frame());
