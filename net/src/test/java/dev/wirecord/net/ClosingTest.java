@@ -91,6 +91,24 @@ class ClosingTest {
     }
 
     @Test
+    void aBlockedHandlerWithoutAcksZeroIsNotDrained() throws Exception {
+        CompletableFuture<ProduceResponse> blocked = new CompletableFuture<>();
+        KafkaProxy proxy = KafkaProxy.to(kafka.address());
+        proxy.on(ProduceRequest.class).answer(request -> blocked.join());
+        try (CapturedLog log = new CapturedLog();
+                RawClient client = new RawClient(proxy.address())) {
+            client.add(3, produce(1)).send();
+            proxy.verify(MockRequests.TIMEOUT);
+
+            proxy.close();
+
+            assertEquals(List.of(), log.containing("drain timeout of 5 s"));
+        } finally {
+            blocked.complete(new ProduceResponseBuilder().build());
+        }
+    }
+
+    @Test
     void aRecordingKeepsARequestWhoseHandlerIgnoresInterrupts(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("traffic.wirecord");
         CompletableFuture<ProduceResponse> blocked = new CompletableFuture<>();

@@ -12,7 +12,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
 import java.net.SocketException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.OptionalInt;
 
@@ -38,6 +37,9 @@ public final class ClientSocket {
     private final Responder responder;
     private final Thread reader = Thread.currentThread();
     private boolean isReading = true;
+
+    /** False while the reader is certain to hold no request with acks=0, as in a handler that blocks. */
+    private volatile boolean readerMayHoldAcksZero;
 
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
     public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
@@ -80,6 +82,7 @@ public final class ClientSocket {
     private void readRequests(Handler pipeline, Runnable onEndOfInput) throws IOException {
         FrameInput frames = FrameInput.requests(transport.in());
         while (queue.acceptsRequests()) {
+            readerMayHoldAcksZero = true;
             if (!frames.next(ANY_SIZE)) {
                 stopReading();
                 onEndOfInput.run();
@@ -89,7 +92,7 @@ public final class ClientSocket {
                 return;
             }
             checkSize(frames.size(), pipeline);
-            dispatch(frames.whole(), pipeline);
+            dispatch(frames, pipeline);
         }
     }
 
@@ -104,9 +107,12 @@ public final class ClientSocket {
         }
     }
 
-    private void dispatch(ByteBuffer frame, Handler pipeline) throws IOException {
+    private void dispatch(FrameInput frames, Handler pipeline) throws IOException {
         Request request = new Request(
-                conversation.request(frame), session, dispatcher.responses().frames());
+                conversation.request(frames.whole()),
+                session,
+                dispatcher.responses().frames());
+        readerMayHoldAcksZero = !request.exchange().expectsResponse() || frames.hasBuffered();
         if (!queue.add(request)) {
             conversation.abandon(request.exchange());
             dispatcher.log().add(request.exchange());
@@ -198,6 +204,11 @@ public final class ClientSocket {
         responder.discardResponses();
         session.startDraining();
         transport.shutdownInputIfIdle(idleTime);
+    }
+
+    /** Returns false if no request with acks=0 is waiting to be handled. */
+    public boolean mayHoldAcksZero() {
+        return transport.hasUnreadInput() || readerMayHoldAcksZero;
     }
 
     /** Lets the calling thread, which serves only this connection, write the responses that it completes. */

@@ -6,6 +6,7 @@ import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /** The pipeline of one connection to a proxy: faults injected into its port, rules, the upstream broker. */
@@ -43,5 +44,14 @@ final class ProxyConnection {
         port.awaitNotSilent();
         request.session().setBusy(true);
         return rules.handle(request);
+    }
+
+    void drain(Duration idleTime) {
+        client.drain(idleTime);
+    }
+
+    /** Returns whether closing now could lose a request with acks=0. It checks in the order in which requests move. */
+    boolean mayHoldAcksZero() {
+        return client.mayHoldAcksZero() || upstream.hasAcksZero();
     }
 }

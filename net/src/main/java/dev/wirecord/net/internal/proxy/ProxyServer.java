@@ -12,7 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public final class ProxyServer {
     private final ProxiedCluster cluster;
     private final ClusterDiscovery discovery;
     private final ResponseRewriter rewriter;
-    private final Map<ClientSocket, UpstreamConnection> connections = new ConcurrentHashMap<>();
+    private final Set<ProxyConnection> connections = ConcurrentHashMap.newKeySet();
     private final ProxyPort bootstrap;
 
     /**
@@ -70,13 +70,15 @@ public final class ProxyServer {
     private void serve(Transport transport, ProxyPort port) throws IOException {
         // The TLS handshake comes first, so that a client without a certificate holds no connection to a broker.
         ClientSocket client = new ClientSocket(transport, port.brokerId(), limits, dispatcher);
-        try (UpstreamConnection broker = new UpstreamConnection(port, cluster, clusterTls)) {
-            // This ends a write to a broker that does not read.
-            transport.onClose(broker::close);
-            connections.put(client, broker);
-            new ProxyConnection(client, broker, port, dispatcher, rewriter).serve();
+        UpstreamConnection broker = new UpstreamConnection(port, cluster, clusterTls);
+        // This also ends a write to a broker that does not read.
+        transport.onClose(broker::close);
+        ProxyConnection connection = new ProxyConnection(client, broker, port, dispatcher, rewriter);
+        try (broker) {
+            connections.add(connection);
+            connection.serve();
         } finally {
-            connections.remove(client);
+            connections.remove(connection);
         }
     }
 
@@ -91,20 +93,26 @@ public final class ProxyServer {
         // No port can be opened from now on.
         dispatcher.threads().shutdown();
         cluster.ports().forEach(ProxyPort::close);
-        connections.values().forEach(UpstreamConnection::close);
+
         dispatcher.close();
     }
 
     /** Forwards the acks=0 requests that have arrived: their producers consider them sent, and will not retry. */
     private void drain() throws InterruptedException {
         long start = System.nanoTime();
+        Duration elapsed;
+        boolean isDrained;
         do {
-            connections.keySet().forEach(client -> client.drain(DRAIN_IDLE_TIME));
+            connections.forEach(connection -> connection.drain(DRAIN_IDLE_TIME));
             // The first pause also lets the ports accept the connections in their backlog.
             Thread.sleep(DRAIN_POLL_MS);
             cluster.ports().forEach(ProxyPort::stopAccepting);
-        } while (!connections.isEmpty() && System.nanoTime() - start < Upstream.FLUSH_TIMEOUT.toNanos());
-        if (!connections.isEmpty()) {
+            elapsed = Duration.ofNanos(System.nanoTime() - start);
+            isDrained = connections.isEmpty()
+                    || (elapsed.compareTo(DRAIN_IDLE_TIME) > 0
+                            && connections.stream().noneMatch(ProxyConnection::mayHoldAcksZero));
+        } while (!isDrained && elapsed.compareTo(Upstream.FLUSH_TIMEOUT) < 0);
+        if (!isDrained) {
             LOG.log(
                     Level.WARNING,
                     "Closing connections that are still busy after the drain timeout of "

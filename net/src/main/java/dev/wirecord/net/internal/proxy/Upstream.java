@@ -196,6 +196,10 @@ final class Upstream implements RuleChain.Terminal {
         }
     }
 
+    boolean hasAcksZero() {
+        return forwarded.hasAcksZero();
+    }
+
     /** Waits until the broker has read all acks=0 requests, which it shows by closing its side. */
     void flush() {
         if (!forwarded.hasAcksZero()) {

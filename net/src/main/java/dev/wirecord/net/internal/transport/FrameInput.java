@@ -72,6 +72,11 @@ public final class FrameInput {
         return true;
     }
 
+    /** Returns whether bytes have been read ahead. */
+    public boolean hasBuffered() {
+        return buffer.hasRemaining();
+    }
+
     /** Returns the size of the current frame, without its prefix. */
     public int size() {
         return size;

@@ -91,15 +91,23 @@ public final class Transport {
         }
     }
 
+    /** Returns whether the operating system holds bytes that have not been read. Never blocks. */
+    public boolean hasUnreadInput() {
+        try {
+            return socket.getInputStream().available() > 0;
+        } catch (IOException e) {
+            // The input is closed.
+            return false;
+        }
+    }
+
     /** Makes reads return the end of the stream, if everything that arrived has been read and nothing has moved for a while. */
     public void shutdownInputIfIdle(Duration idleTime) {
-        close(() -> {
-            if (!socket.isInputShutdown()
-                    && socket.getInputStream().available() == 0
-                    && activity().idleTime().compareTo(idleTime) >= 0) {
-                socket.shutdownInput();
-            }
-        });
+        if (!socket.isInputShutdown()
+                && !hasUnreadInput()
+                && activity().idleTime().compareTo(idleTime) >= 0) {
+            close(socket::shutdownInput);
+        }
     }
 
     /** Registers an action that wakes threads when the connection is closed. It must neither block nor throw. */
