@@ -35,15 +35,16 @@ public final class KafkaServer implements ScriptedBroker {
     private final Exchanges exchanges;
     private final Acceptor acceptor;
 
-    KafkaServer(CodecRegistry registry, ListenerConfig listener, Supplier<ServerAuthenticator> logins)
+    KafkaServer(CodecRegistry registry, ListenerConfig listener, Supplier<ServerAuthenticator> authenticators)
             throws IOException {
         this.dispatcher = new Dispatcher(registry, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
-        OfferedVersions offered = new OfferedVersions(dispatcher, logins.get().apis(), Fallback.NONE);
+        OfferedVersions offered =
+                new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE);
         this.acceptor = Acceptor.start(
                 listener,
                 client -> new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher)
-                        .serve(new ServerConnection(dispatcher, offered, logins.get(), Fallback.NONE)),
+                        .serve(new ServerConnection(dispatcher, offered, authenticators.get(), Fallback.NONE)),
                 dispatcher.threads());
     }
 

@@ -36,7 +36,7 @@ public final class KafkaServerBuilder {
     private ConnectionLimits limits = ConnectionLimits.DEFAULT.withIdleTimeout(Duration.ofMinutes(10));
     private @Nullable CodecRegistry registry;
     private @Nullable SaslUsers users;
-    private Duration session = Duration.ZERO;
+    private Duration sessionLifetime = Duration.ZERO;
 
     KafkaServerBuilder() {}
 
@@ -80,26 +80,24 @@ public final class KafkaServerBuilder {
         return this;
     }
 
-    /** Lets in only these users. Without this, nobody has to log in. */
+    /** Requires SASL authentication as one of these users. By default SASL is disabled. */
     public KafkaServerBuilder sasl(SaslUsers newUsers) {
         users = Objects.requireNonNull(newUsers, "users");
         return this;
     }
 
     /**
-     * How long a login holds. A client that does not log in again by then loses its connection with the next request
-     * (KIP-368). By default it holds as long as the connection.
+     * Sets the lifetime of a SASL session, like a broker's {@code connections.max.reauth.ms} (KIP-368). After it, any request
+     * that does not start re-authentication closes the connection. By default sessions do not expire.
+     *
+     * @throws IllegalArgumentException if the lifetime is shorter than 1 ms
      */
     public KafkaServerBuilder sessionLifetime(Duration lifetime) {
-        session = requirePositive(lifetime);
-        return this;
-    }
-
-    private static Duration requirePositive(Duration time) {
-        if (time.toMillis() <= 0) {
-            throw new IllegalArgumentException("A time limit is longer than " + time + ".");
+        if (lifetime.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("sessionLifetime must be at least 1 ms, but was " + lifetime);
         }
-        return time;
+        sessionLifetime = lifetime;
+        return this;
     }
 
     /**
@@ -157,11 +155,14 @@ public final class KafkaServerBuilder {
      * @throws UncheckedIOException when nobody can listen on that address
      */
     public KafkaServer start() {
+        // Copies, so that reusing this builder does not change a running server.
+        SaslUsers serverUsers = users;
+        Duration lifetime = sessionLifetime;
         try {
             return new KafkaServer(
                     registry == null ? CodecRegistry.load() : registry,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
-                    () -> new ServerAuthenticator(users, session));
+                    () -> new ServerAuthenticator(serverUsers, lifetime));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

@@ -24,7 +24,7 @@ final class BuiltIns implements RuleChain.Terminal {
 
     @Override
     public boolean serves(int apiKey) {
-        return authenticator.apis().contains(apiKey) || fallback.serves(apiKey);
+        return ServerAuthenticator.CONNECTION_APIS.contains(apiKey) || fallback.serves(apiKey);
     }
 
     @Override
@@ -34,7 +34,7 @@ final class BuiltIns implements RuleChain.Terminal {
             return ResponseFactory.builtIn(request, offered.response(request.exchange()))
                     .now();
         }
-        if (request.exchange().isToken() || authenticator.apis().contains(apiKey)) {
+        if (ServerAuthenticator.isSasl(request)) {
             return authenticator.authenticate(request).now();
         }
         // A broker handles one request of a connection at a time: a Fetch never sees a Produce that came after it.

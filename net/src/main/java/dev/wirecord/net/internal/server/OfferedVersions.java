@@ -19,40 +19,37 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * What a server says that it serves: the APIs with rules or other answers, in all versions that the registry knows, and its
- * own.
- */
+/** The APIs and versions that a server advertises and accepts: built-in ones, those with rules, and its fallback's. */
 public final class OfferedVersions {
 
     private final CodecRegistry registry;
     private final Dispatcher dispatcher;
     private final Set<Integer> builtIn;
-    private final Map<Integer, Versions> others;
+    private final Map<Integer, Versions> fallbackVersions;
     private final Fallback fallback;
 
     /**
-     * Creates what a server offers.
+     * Creates the offer of a server or of one broker of a mock.
      *
-     * @param builtIn the keys of the APIs that it answers without a rule
+     * @param builtIn the keys of the APIs that are advertised without a rule
      */
     public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback) {
         this.registry = dispatcher.registry();
         this.dispatcher = dispatcher;
         this.builtIn = builtIn;
-        this.others = fallback.versions();
+        this.fallbackVersions = fallback.versions();
         this.fallback = fallback;
     }
 
-    /** Whether a request is of an API with rules or other answers, and of a version that the registry knows. */
-    public boolean contains(RequestId id) {
-        Versions served = others.get(id.apiKey());
-        return served == null ? dispatcher.hasRules(id) : served.contains(id.apiVersion());
+    /** Returns whether the API and version of a request are supported. */
+    boolean accepts(RequestId id) {
+        Versions served = fallbackVersions.get(id.apiKey());
+        return served == null ? dispatcher.hasRules(id) || isBuiltIn(id) : served.contains(id.apiVersion());
     }
 
-    /** The answer to an ApiVersions request. */
-    public ApiVersionsResponse response(Exchange exchange) {
-        KafkaError error = isKnown(exchange.id()) ? fallback.check(exchange) : KafkaError.UNSUPPORTED_VERSION;
+    /** Creates the response to an ApiVersions request. */
+    ApiVersionsResponse response(Exchange exchange) {
+        KafkaError error = isBuiltIn(exchange.id()) ? fallback.check(exchange) : KafkaError.UNSUPPORTED_VERSION;
         Map<String, Integer> features = fallback.features();
         return new ApiVersionsResponseBuilder()
                 .apiKeys(apis())
@@ -68,23 +65,23 @@ public final class OfferedVersions {
                 .build();
     }
 
-    private static boolean isKnown(RequestId id) {
-        return versions(Catalog.REGISTRY, ApiKeys.API_VERSIONS).contains(id.apiVersion());
+    private static boolean isBuiltIn(RequestId id) {
+        return ServerAuthenticator.CONNECTION_APIS.contains(id.apiKey())
+                && versions(Catalog.REGISTRY, id.apiKey()).contains(id.apiVersion());
     }
 
     private List<ApiVersion> apis() {
         Map<Integer, Versions> served = new TreeMap<>();
         builtIn.forEach(apiKey -> served.put(apiKey, versions(Catalog.REGISTRY, apiKey)));
         dispatcher.apisWithRules().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
-        served.putAll(others);
+        served.putAll(fallbackVersions);
         return served.entrySet().stream()
                 .map(api -> offer(api.getKey(), api.getValue()))
                 .toList();
     }
 
     private static ApiVersion offer(int apiKey, Versions versions) {
-        // librdkafka sends uncompressed batches to a broker without the versions that Kafka 4 dropped, and so offers
-        // all the same.
+        // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
         int lowest = apiKey == ApiKeys.PRODUCE ? 0 : versions.lowest();
         return new ApiVersionsResponse_ApiVersionBuilder()
                 .apiKey((short) apiKey)

@@ -1,8 +1,8 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
@@ -16,169 +16,246 @@ import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** Whether one client is logged in. It may log in again, and has to when its session ends (KIP-368). */
+/**
+ * The SASL state machine of one connection, with re-authentication (KIP-368). It accepts and rejects what a broker does. Only
+ * the thread that reads the connection's requests may use it.
+ */
 public final class ServerAuthenticator {
-
-    private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
-    private static final Set<Integer> BEFORE_LOGIN =
+    /** The APIs that every listener responds to, with or without SASL. */
+    static final Set<Integer> CONNECTION_APIS =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
-    private final @Nullable SaslUsers users;
-    private final Duration session;
+    private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
 
-    private @Nullable SaslServer login;
-    private @Nullable String user;
-    private boolean usesRawTokens;
-    private boolean isRefused;
-    private long sessionStart;
+    /** What the client must send next. */
+    private enum State {
+        API_VERSIONS_OR_HANDSHAKE,
+        HANDSHAKE,
+        SASL_AUTHENTICATE,
+        RAW_TOKEN,
+        /** A broker accepts a handshake that changes the mechanism, and closes the connection at the next frame. */
+        MECHANISM_CHANGED,
+        COMPLETE,
+        FAILED
+    }
+
+    private final @Nullable SaslUsers users;
+    private final SessionLifetime lifetime;
+
+    private State state;
+    private @Nullable SaslServer server;
+    private @Nullable String principal;
 
     /**
-     * Creates what a new client needs.
+     * Creates the state of a new connection.
      *
-     * @param users who may log in; null lets everybody in without a login
-     * @param session how long a login holds; zero for as long as the connection
+     * @param users who may authenticate; null for a listener without SASL
+     * @param sessionLifetime zero if sessions do not expire
      */
-    public ServerAuthenticator(@Nullable SaslUsers users, Duration session) {
+    public ServerAuthenticator(@Nullable SaslUsers users, Duration sessionLifetime) {
         this.users = users;
-        this.session = session;
+        this.lifetime = new SessionLifetime(sessionLifetime);
+        this.state = users == null ? State.COMPLETE : State.API_VERSIONS_OR_HANDSHAKE;
     }
 
-    /** The keys of the APIs that are answered without a rule. */
+    /** Returns the keys of the APIs that are advertised without a rule. */
     public Set<Integer> apis() {
-        return users == null ? Set.of(ApiKeys.API_VERSIONS) : BEFORE_LOGIN;
+        return users == null ? Set.of(ApiKeys.API_VERSIONS) : CONNECTION_APIS;
     }
 
-    /** Handles a SaslHandshake request, a SaslAuthenticate request or a raw token. A failure closes the connection. */
-    Response authenticate(Request request) {
-        Response response = respond(request);
-        if (isRefused) {
-            LOG.log(
-                    Level.INFO,
-                    "Authentication failed for " + request.exchange().client());
-            request.markLast();
-        } else if (user != null) {
-            request.session().authenticatedAs(user);
+    /** Returns whether a request is a SaslHandshake, a SaslAuthenticate or a raw token. */
+    static boolean isSasl(Request request) {
+        int apiKey = request.id().apiKey();
+        return request.exchange().isToken() || apiKey == ApiKeys.SASL_HANDSHAKE || apiKey == ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    /** Returns whether authentication or re-authentication has yet to succeed. */
+    boolean isPending() {
+        return state != State.COMPLETE;
+    }
+
+    /** Returns whether a request is a step of authentication or re-authentication. */
+    boolean isStep(Request request) {
+        return isPending() || (request.id().apiKey() == ApiKeys.SASL_HANDSHAKE && lifetime.allowsReauthentication());
+    }
+
+    /**
+     * Checks a request before rules see it. The order of SASL requests is left to {@link #authenticate}, because rules for them
+     * come first.
+     *
+     * @return false if the request has failed the authentication, and must get ILLEGAL_SASL_STATE
+     * @throws ProtocolException if the connection must close without a response
+     */
+    boolean admit(Request request) throws ProtocolException {
+        if (state == State.MECHANISM_CHANGED) {
+            throw new ProtocolException("the SASL mechanism must not change at re-authentication");
         }
-        return response;
+        boolean isToken = request.exchange().isToken();
+        if (isToken != (state == State.RAW_TOKEN)) {
+            throw new ProtocolException(
+                    isToken
+                            ? "it sent a frame without a request header"
+                            : "expected a raw SASL token after SaslHandshake v0");
+        }
+        if (isSasl(request)
+                || (state == State.API_VERSIONS_OR_HANDSHAKE && request.id().apiKey() == ApiKeys.API_VERSIONS)) {
+            return true;
+        }
+        if (state == State.SASL_AUTHENTICATE) {
+            fail(request, "expected SaslAuthenticate, but got " + request);
+            return false;
+        }
+        requireSession(request);
+        return true;
     }
 
-    private Response respond(Request request) {
+    private void requireSession(Request request) throws ProtocolException {
+        if (isPending()) {
+            throw new ProtocolException("it is not authenticated: expected SaslHandshake, but got " + request);
+        }
+        if (lifetime.isExpired()) {
+            throw new ProtocolException(
+                    "sessionLifetime of " + lifetime.millis() + " ms exceeded without re-authentication");
+        }
+    }
+
+    /** Takes the successful response to a step as the client gets it, which a rule may have created or changed. */
+    void onSuccess(Object response) {
+        if (response instanceof ApiVersionsResponse && state == State.API_VERSIONS_OR_HANDSHAKE) {
+            state = State.HANDSHAKE;
+        } else if (response instanceof SaslAuthenticateResponse last && state == State.COMPLETE) {
+            lifetime.announce(last.sessionLifetimeMs());
+        }
+    }
+
+    /** Handles a SASL request to which no rule has responded. */
+    Response authenticate(Request request) throws ProtocolException {
         if (request.exchange().isToken()) {
-            try {
-                return new Response.Frame(token(request.exchange().frame()));
-            } catch (SaslException e) {
-                // A raw token has no error code, so brokers close the connection without a response.
-                return Response.close();
-            }
+            return rawToken(request);
         }
         Object body = request.exchange().request(Catalog.FRAMES).body();
         return ResponseFactory.builtIn(
                 request,
                 body instanceof SaslHandshakeRequest handshake
-                        ? begin(handshake, request.id().apiVersion())
-                        : proceed((SaslAuthenticateRequest) body));
+                        ? handshake(request, handshake.mechanism())
+                        : saslAuthenticate(request, ((SaslAuthenticateRequest) body).authBytes()));
     }
 
-    /** Whether the client may say this now. */
-    boolean permits(Exchange exchange) {
-        boolean isAuthenticating = login != null && !login.isComplete();
-        if (isAuthenticating && usesRawTokens) {
-            return exchange.isToken();
+    private SaslHandshakeResponse handshake(Request request, String mechanism) throws ProtocolException {
+        SaslHandshakeResponseBuilder response = new SaslHandshakeResponseBuilder();
+        if (users == null || !isStep(request)) {
+            requireSession(request);
+            return response.errorCode(KafkaError.ILLEGAL_SASL_STATE.code()).build();
         }
-        boolean isLoggedIn = user != null && !isAuthenticating && !isOver();
-        return !exchange.isToken()
-                && (users == null
-                        || isLoggedIn
-                        || BEFORE_LOGIN.contains(exchange.id().apiKey()));
-    }
-
-    /** Returns whether authentication or re-authentication has yet to succeed. */
-    boolean isPending() {
-        return users != null && (user == null || (login != null && !login.isComplete()));
-    }
-
-    private boolean isOver() {
-        return !session.isZero() && System.nanoTime() - sessionStart > session.toNanos();
-    }
-
-    /** Starts authentication: with raw tokens after SaslHandshake v0, with SaslAuthenticate after later versions. */
-    private SaslHandshakeResponse begin(SaslHandshakeRequest request, int version) {
-        SaslUsers known = requireUsers();
-        KafkaError error = KafkaError.NONE;
+        if (state == State.SASL_AUTHENTICATE) {
+            fail(request, "expected SaslAuthenticate, but got a second SaslHandshake");
+            return response.errorCode(KafkaError.ILLEGAL_SASL_STATE.code()).build();
+        }
         try {
-            login = known.newServer(request.mechanism());
-            usesRawTokens = version == 0;
+            begin(users.newServer(mechanism), request.id().apiVersion());
         } catch (SaslException e) {
-            error = KafkaError.UNSUPPORTED_SASL_MECHANISM;
+            // Not the exception's message, which contains the client's text.
+            String reason = "its SASL mechanism is not one of " + users.mechanisms();
+            if (principal != null) {
+                // At re-authentication a broker sends no response.
+                throw new ProtocolException(reason);
+            }
+            fail(request, reason);
+            response.errorCode(KafkaError.UNSUPPORTED_SASL_MECHANISM.code());
         }
-        isRefused = error != KafkaError.NONE;
-        return new SaslHandshakeResponseBuilder()
-                .errorCode(error.code())
-                .mechanisms(known.mechanisms())
-                .build();
+        return response.mechanisms(users.mechanisms()).build();
     }
 
-    /** The client sends a token. */
-    private SaslAuthenticateResponse proceed(SaslAuthenticateRequest request) {
+    private void begin(SaslServer next, int handshakeVersion) {
+        if (server != null) {
+            lifetime.beginReauthentication();
+            if (!server.getMechanismName().equals(next.getMechanismName())) {
+                state = State.MECHANISM_CHANGED;
+                return;
+            }
+        }
+        server = next;
+        state = handshakeVersion == 0 ? State.RAW_TOKEN : State.SASL_AUTHENTICATE;
+    }
+
+    private SaslAuthenticateResponse saslAuthenticate(Request request, ByteBuffer token) throws ProtocolException {
         SaslAuthenticateResponseBuilder response = new SaslAuthenticateResponseBuilder();
+        if (state != State.SASL_AUTHENTICATE) {
+            requireSession(request);
+            return response.errorCode(KafkaError.ILLEGAL_SASL_STATE.code())
+                    .errorMessage(
+                            users == null
+                                    ? "SASL is not enabled on this listener"
+                                    : "The client is already authenticated")
+                    .build();
+        }
         try {
-            return response.authBytes(ByteBuffer.wrap(evaluate(request.authBytes())))
-                    .sessionLifetimeMs(session.toMillis())
+            byte[] challenge = evaluate(request, token);
+            return response.authBytes(ByteBuffer.wrap(challenge))
+                    .sessionLifetimeMs(isPending() ? 0 : lifetime.millis())
                     .build();
         } catch (SaslException e) {
-            KafkaError error = login == null ? KafkaError.ILLEGAL_SASL_STATE : KafkaError.SASL_AUTHENTICATION_FAILED;
-            return response.errorCode(error.code()).errorMessage(e.getMessage()).build();
+            fail(request, e.getMessage());
+            return response.errorCode(KafkaError.SASL_AUTHENTICATION_FAILED.code())
+                    .errorMessage(e.getMessage())
+                    .build();
         }
     }
 
-    /**
-     * Answers a token that came without a header, as after version 0 of SaslHandshake.
-     *
-     * @param frame the token with its size prefix
-     * @throws SaslException when the login failed, which can only be told by closing the connection
-     */
-    private ByteBuffer token(ByteBuffer frame) throws SaslException {
-        byte[] answer = evaluate(frame.position(frame.position() + Integer.BYTES));
-        return ByteBuffer.allocate(Integer.BYTES + answer.length)
-                .putInt(answer.length)
-                .put(answer)
-                .flip();
+    private Response rawToken(Request request) {
+        ByteBuffer frame = request.exchange().frame();
+        try {
+            byte[] challenge = evaluate(request, frame.position(frame.position() + Integer.BYTES));
+            return new Response.Frame(ByteBuffer.allocate(Integer.BYTES + challenge.length)
+                    .putInt(challenge.length)
+                    .put(challenge)
+                    .flip());
+        } catch (SaslException e) {
+            fail(request, e.getMessage());
+            // A raw token has no error code, so brokers close the connection without a response.
+            return Response.close();
+        }
     }
 
-    private byte[] evaluate(ByteBuffer token) throws SaslException {
-        isRefused = true;
-        if (login == null || login.isComplete()) {
-            throw new SaslException("No login has begun.");
-        }
+    private byte[] evaluate(Request request, ByteBuffer token) throws SaslException {
+        SaslServer current = Objects.requireNonNull(server);
         byte[] bytes = new byte[token.remaining()];
         token.duplicate().get(bytes);
-        byte[] answer = login.evaluateResponse(bytes);
-        if (login.isComplete()) {
-            letIn(login.getAuthorizationID());
+        byte[] challenge = current.evaluateResponse(bytes);
+        if (current.isComplete()) {
+            String user = current.getAuthorizationID();
+            if (principal != null && !principal.equals(user)) {
+                throw new SaslException("The principal must not change at re-authentication.");
+            }
+            principal = user;
+            request.session().authenticatedAs(user);
+            lifetime.start();
+            state = State.COMPLETE;
         }
-        isRefused = false;
-        return answer == null ? new byte[0] : answer;
+        return challenge == null ? new byte[0] : challenge;
     }
 
-    private void letIn(String newUser) throws SaslException {
-        if (user != null && !user.equals(newUser)) {
-            throw new SaslException("A connection stays with the user that it began with.");
-        }
-        user = newUser;
-        sessionStart = System.nanoTime();
+    boolean hasFailed() {
+        return state == State.FAILED;
     }
 
-    private SaslUsers requireUsers() {
-        if (users == null) {
-            throw new IllegalStateException("Nobody has to log in here.");
-        }
-        return users;
+    private void fail(Request request, @Nullable String reason) {
+        state = State.FAILED;
+        closeAfter(request, reason);
+    }
+
+    /** Logs a failed authentication, and closes the connection after the response. Any thread may call this. */
+    static void closeAfter(Request request, @Nullable String reason) {
+        request.markLast();
+        LOG.log(Level.INFO, "Authentication failed for " + request.exchange().client() + ": " + reason);
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.server;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.Request;
@@ -12,29 +13,29 @@ import java.util.concurrent.CompletionStage;
 /** The pipeline of one connection to a server or mock: authentication, version check, rules, built-in handling. */
 public final class ServerConnection implements Handler {
     private final OfferedVersions offered;
-    private final ServerAuthenticator authenticator;
+    private final Handler authentication;
     private final BuiltIns builtIns;
     private final RuleChain rules;
 
     public ServerConnection(
             Dispatcher dispatcher, OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
         this.offered = offered;
-        this.authenticator = authenticator;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
         this.rules = new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns);
+        this.authentication = new AuthenticationStage(dispatcher, authenticator, this::route);
     }
 
     @Override
     public CompletionStage<Response> handle(Request request) throws IOException {
+        return authentication.handle(request);
+    }
+
+    private CompletionStage<Response> route(Request request) throws IOException {
         boolean isToken = request.exchange().isToken();
-        if (!authenticator.permits(request.exchange())) {
-            throw new ProtocolException(
-                    isToken ? "it sent a frame without a request header" : "it is not authenticated");
-        }
-        if (!isToken && offered.contains(request.id())) {
+        if (!isToken && offered.accepts(request.id())) {
             return rules.handle(request);
         }
-        if (isToken || authenticator.apis().contains(request.id().apiKey())) {
+        if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);
         }
         // As on a broker: there is no version in which the client could be told.
@@ -43,6 +44,6 @@ public final class ServerConnection implements Handler {
 
     @Override
     public boolean awaitsAuthentication() {
-        return authenticator.isPending();
+        return authentication.awaitsAuthentication();
     }
 }

@@ -1,0 +1,123 @@
+package dev.wirecord.net.internal.server;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.SaslAuthenticateResponse;
+import dev.wirecord.kafka.SaslHandshakeResponse;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.Handler;
+import dev.wirecord.net.internal.dispatch.Request;
+import dev.wirecord.net.internal.dispatch.Response;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pipeline stage before the rules. It keeps unauthenticated requests from them, and closes the connection if they turn a
+ * step of authentication into a failure.
+ */
+final class AuthenticationStage implements Handler {
+    /** The outcome of a step after the rules; {@code success} is the response if that has no error. */
+    private record Outcome(@Nullable Object success, boolean closesConnection) {}
+
+    private final Dispatcher dispatcher;
+    private final ServerAuthenticator authenticator;
+    private final Handler next;
+    private @Nullable CompletableFuture<Outcome> previousStep;
+
+    AuthenticationStage(Dispatcher dispatcher, ServerAuthenticator authenticator, Handler next) {
+        this.dispatcher = dispatcher;
+        this.authenticator = authenticator;
+        this.next = next;
+    }
+
+    @Override
+    public CompletionStage<Response> handle(Request request) throws IOException {
+        if (!awaitPreviousStep(request)) {
+            return Response.close().now();
+        }
+        if (!authenticator.admit(request)) {
+            return dispatcher.knows(request.id())
+                    ? dispatcher
+                            .responses()
+                            .error(request, KafkaError.ILLEGAL_SASL_STATE)
+                            .now()
+                    : Response.close().now();
+        }
+        boolean wasStep = authenticator.isStep(request);
+        CompletionStage<Response> response = next.handle(request);
+        // After a rule's delay, a handshake that came too soon may have started re-authentication after all.
+        boolean isStep = wasStep || authenticator.isPending();
+        if (!isStep || authenticator.hasFailed() || request.exchange().isToken()) {
+            return response;
+        }
+        previousStep =
+                response.handle((result, error) -> outcome(request, result)).toCompletableFuture();
+        return previousStep.thenCompose(outcome -> response);
+    }
+
+    /** Returns false if the previous step failed. A rule may respond late, and pipelined requests must not overtake it. */
+    private boolean awaitPreviousStep(Request request) throws IOException {
+        if (previousStep == null) {
+            return true;
+        }
+        request.session().await(previousStep);
+        Outcome outcome = previousStep.join();
+        previousStep = null;
+        if (outcome.success() != null) {
+            authenticator.onSuccess(outcome.success());
+        }
+        return !outcome.closesConnection();
+    }
+
+    private Outcome outcome(Request request, @Nullable Response response) {
+        Object body = decode(request, response);
+        if (isSuccess(body)) {
+            return new Outcome(body, false);
+        }
+        // After an error in ApiVersions, clients retry on the same connection (KIP-511).
+        boolean closesConnection = ServerAuthenticator.isSasl(request);
+        if (closesConnection) {
+            ServerAuthenticator.closeAfter(request, "a rule failed " + request);
+        }
+        return new Outcome(null, closesConnection);
+    }
+
+    private static boolean isSuccess(@Nullable Object body) {
+        return (body instanceof ApiVersionsResponse versions && versions.errorCode() == 0)
+                || (body instanceof SaslHandshakeResponse handshake && handshake.errorCode() == 0)
+                || (body instanceof SaslAuthenticateResponse authenticate && authenticate.errorCode() == 0);
+    }
+
+    /** Reads a response as the client will, because a rule may use its own records. Returns null if there is none. */
+    private @Nullable Object decode(Request request, @Nullable Response response) {
+        RequestId id = request.id();
+        try {
+            ByteBuffer bytes;
+            if (response instanceof Response.Frame frame) {
+                bytes = frame.bytes().duplicate();
+            } else if (response instanceof Response.Body record) {
+                bytes = ByteBuffer.wrap(new Frames(dispatcher.registry())
+                        .encodeResponse(
+                                id.apiKey(), id.apiVersion(), new ResponseHeader(id.correlationId()), record.body()));
+            } else {
+                return null;
+            }
+            return request.exchange().response(Catalog.FRAMES, bytes).body();
+        } catch (RuntimeException e) {
+            // The responder fails to encode it too, logs that, and sends UNKNOWN_SERVER_ERROR.
+            return null;
+        }
+    }
+
+    @Override
+    public boolean awaitsAuthentication() {
+        return authenticator.isPending();
+    }
+}
