@@ -4,28 +4,28 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** What SASL's clients and servers have in common, for mechanisms that log in and protect nothing that comes after. */
+/** The base of SASL clients and servers for mechanisms without a security layer. */
 abstract class Mechanism {
 
     private final String name;
     private boolean isComplete;
-    private boolean isOver;
+    private boolean hasEnded;
 
     Mechanism(String name) {
         this.name = name;
     }
 
-    /** Answers the other side, which has sent nothing yet where {@code token} is empty; null when there is nothing to say. */
+    /** Evaluates the peer's token, which is empty if it has sent none yet, and returns the next token or null. */
     abstract byte @Nullable [] answer(byte[] token) throws SaslException;
 
-    /** One more step. After a refusal there is none, so that nobody tries again on the same login. */
+    /** Runs one step. None can follow a failure, so an exchange cannot be retried. */
     final byte @Nullable [] step(byte[] token) throws SaslException {
-        if (isOver) {
-            throw new IllegalStateException("This login with " + name + " is over. Make a new one.");
+        if (hasEnded) {
+            throw new IllegalStateException("Authentication with " + name + " has ended. Create a new instance.");
         }
-        isOver = true;
+        hasEnded = true;
         byte[] answer = answer(token);
-        isOver = isComplete;
+        hasEnded = isComplete;
         return answer;
     }
 
@@ -35,7 +35,7 @@ abstract class Mechanism {
 
     final void requireComplete() {
         if (!isComplete) {
-            throw new IllegalStateException("The login with " + name + " is not complete.");
+            throw new IllegalStateException("Authentication with " + name + " is not complete.");
         }
     }
 
@@ -53,11 +53,11 @@ abstract class Mechanism {
     }
 
     public byte[] wrap(byte[] outgoing, int offset, int length) {
-        throw new IllegalStateException(name + " protects no data.");
+        throw new IllegalStateException(name + " has no security layer.");
     }
 
     public byte[] unwrap(byte[] incoming, int offset, int length) {
-        throw new IllegalStateException(name + " protects no data.");
+        throw new IllegalStateException(name + " has no security layer.");
     }
 
     public final void dispose() {}

@@ -2,7 +2,8 @@ package dev.wirecord.net.sasl;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.security.sasl.SaslException;
 
 /** RFC 4616: an authorization id, a user name and a password, with a NUL between them. */
@@ -10,9 +11,9 @@ final class PlainServer extends ServerMechanism {
 
     private static final int PARTS = 3;
 
-    private final Map<String, String> passwords;
+    private final Function<String, Optional<String>> passwords;
 
-    PlainServer(Map<String, String> passwords) {
+    PlainServer(Function<String, Optional<String>> passwords) {
         super("PLAIN");
         this.passwords = passwords;
     }
@@ -21,20 +22,20 @@ final class PlainServer extends ServerMechanism {
     byte[] answer(byte[] response) throws SaslException {
         String[] parts = new String(response, StandardCharsets.UTF_8).split("\0", -1);
         if (parts.length != PARTS) {
-            throw new SaslException("A login with PLAIN has " + PARTS + " parts, not " + parts.length + ".");
+            throw new SaslException("A PLAIN message must have " + PARTS + " parts, but had " + parts.length + ".");
         }
         String user = parts[1];
-        if (!isPassword(user, parts[2])) {
-            throw refusal();
+        if (user.isEmpty() || !isPassword(user, parts[2])) {
+            throw invalidCredentials();
         }
-        requireSame(parts[0], user);
-        letIn(user);
+        requireOwnIdentity(parts[0], user);
+        completeAs(user);
         return new byte[0];
     }
 
-    /** Takes as long for a wrong password as for the right one, and for a user who is unknown. */
+    /** Compares in constant time, for an unknown user too. */
     private boolean isPassword(String user, String given) {
-        String expected = passwords.get(user);
+        String expected = passwords.apply(user).orElse(null);
         boolean isEqual = MessageDigest.isEqual(bytes(given), bytes(expected == null ? "unknown" : expected));
         return isEqual && expected != null;
     }

@@ -7,7 +7,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.security.sasl.SaslException;
 
-/** What SCRAM makes of a password (RFC 5802). The library would prepare the password with SASLprep, which Kafka never does. */
+/** Derives SCRAM's SaltedPassword (RFC 5802). The library would prepare the password with SASLprep, which Kafka never does. */
 final class SaltedPassword {
 
     static final int LEAST_ITERATIONS = 4096;

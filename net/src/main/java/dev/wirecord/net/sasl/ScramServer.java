@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * RFC 5802 for a server, without channel binding. The library has the formulas and the server's messages. It cannot read a
@@ -17,8 +18,8 @@ import javax.security.sasl.SaslException;
  */
 final class ScramServer extends ServerMechanism {
 
-    /** User names are ASCII, as in Kafka. */
-    private static final String NAME = "[\\p{ASCII}&&[^,]]+";
+    /** User names are ASCII without NUL, as in Kafka. */
+    private static final String NAME = "[\\p{ASCII}&&[^,\\x00]]+";
 
     private static final Pattern FIRST = Pattern.compile(
             "(?<header>n,(a=(?<id>" + NAME + "))?,)(?<bare>n=(?<user>" + NAME + "),r=(?<nonce>[!-~&&[^,]]+)(,.*)?)");
@@ -28,49 +29,52 @@ final class ScramServer extends ServerMechanism {
     private static final int NONCE_LENGTH = 24;
 
     private final ScramMechanism mechanism;
-    private final ScramPasswords passwords;
+    private final ScramStore store;
     private String user = "";
-    /** What both sides have said so far, which is signed; empty before the first message. */
-    private String said = "";
-    /** How the client's last message has to begin: this, and the nonce of both sides. */
+    private ScramStore.@Nullable Entry entry;
+    /** The first message of each side, with which the signed AuthMessage begins. */
+    private String firstMessages = "";
+    /** What precedes the nonce in the client-final-message. */
     private String binding = "";
 
     private String nonce = "";
 
-    ScramServer(ScramMechanism mechanism, ScramPasswords passwords) {
+    ScramServer(ScramMechanism mechanism, ScramStore store) {
         super(mechanism.getName());
         this.mechanism = mechanism;
-        this.passwords = passwords;
+        this.store = store;
     }
 
     @Override
     byte[] answer(byte[] response) throws SaslException {
         String message = new String(response, StandardCharsets.UTF_8);
-        String answer = said.isEmpty() ? greet(message) : finish(message);
-        return answer.getBytes(StandardCharsets.UTF_8);
+        String challenge = entry == null ? serverFirst(message) : serverFinal(message, entry);
+        return challenge.getBytes(StandardCharsets.UTF_8);
     }
 
-    private String greet(String message) throws SaslException {
+    private String serverFirst(String message) throws SaslException {
         Matcher first = FIRST.matcher(message);
         if (!first.matches()) {
             throw malformed();
         }
         user = unescape(first.group("user"));
         String id = first.group("id");
-        requireSame(id == null ? "" : unescape(id), user);
-        ServerFirstMessage answer = new ServerFirstMessage(
+        requireOwnIdentity(id == null ? "" : unescape(id), user);
+        entry = store.find(mechanism, user);
+        ScramCredential credential = entry.credential();
+        ServerFirstMessage challenge = new ServerFirstMessage(
                 first.group("nonce"),
                 ScramFunctions.nonce(NONCE_LENGTH, new SecureRandom()),
-                base64(passwords.salt(mechanism, user)),
-                ScramPasswords.ITERATIONS);
+                base64(credential.salt()),
+                credential.iterations());
         String header = base64(first.group("header").getBytes(StandardCharsets.UTF_8));
         binding = "c=" + header + ",r=";
-        nonce = answer.getNonce();
-        said = first.group("bare") + "," + answer;
-        return answer.toString();
+        nonce = challenge.getNonce();
+        firstMessages = first.group("bare") + "," + challenge;
+        return challenge.toString();
     }
 
-    private String finish(String message) throws SaslException {
+    private String serverFinal(String message, ScramStore.Entry found) throws SaslException {
         int end = message.lastIndexOf(PROOF);
         if (end < 0 || !message.startsWith(binding)) {
             throw malformed();
@@ -79,18 +83,17 @@ final class ScramServer extends ServerMechanism {
         if (!repeated.equals(nonce)) {
             throw repeated.endsWith(nonce) ? nonceTwice() : malformed();
         }
-        String signed = said + "," + message.substring(0, end);
-        byte[] salted = passwords.salted(mechanism, user);
-        if (!isProof(message.substring(end + PROOF.length()), salted, signed) || !passwords.isKnown(user)) {
-            throw refusal();
+        String signed = firstMessages + "," + message.substring(0, end);
+        byte[] storedKey = found.credential().storedKey();
+        if (!isProof(message.substring(end + PROOF.length()), storedKey, signed) || found.isDecoy()) {
+            throw invalidCredentials();
         }
-        letIn(user);
-        byte[] serverKey = ScramFunctions.serverKey(mechanism, salted);
+        completeAs(user);
+        byte[] serverKey = found.credential().serverKey();
         return new ServerFinalMessage(ScramFunctions.serverSignature(mechanism, serverKey, signed)).toString();
     }
 
-    private boolean isProof(String proof, byte[] salted, String signed) throws SaslException {
-        byte[] storedKey = ScramFunctions.storedKey(mechanism, ScramFunctions.clientKey(mechanism, salted));
+    private boolean isProof(String proof, byte[] storedKey, String signed) throws SaslException {
         try {
             return ScramFunctions.verifyClientProof(
                     mechanism, Base64.getDecoder().decode(proof), storedKey, signed);
@@ -110,13 +113,13 @@ final class ScramServer extends ServerMechanism {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /** The password may be right, and nobody would find out why it does not count. */
+    /** Names the cause, because the password may well be correct. */
     private static SaslException nonceTwice() {
-        return new SaslException("The client puts its nonce before that of the server once more, which Kafka 4 refuses."
-                + " librdkafka does so before 2.6.1: take a later one, or log in with PLAIN.");
+        return new SaslException("The client repeats its nonce in the final message, which Kafka 4 rejects."
+                + " librdkafka does so before 2.6.1: upgrade it, or use PLAIN.");
     }
 
     private static SaslException malformed() {
-        return new SaslException("This is not a message of SCRAM, or not one of this login.");
+        return new SaslException("Malformed or unexpected SCRAM message.");
     }
 }

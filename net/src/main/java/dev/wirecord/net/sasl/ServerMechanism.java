@@ -5,7 +5,7 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** The server's side of a login with a user name. */
+/** The server side of a mechanism that authenticates a user name. */
 abstract class ServerMechanism extends Mechanism implements SaslServer {
 
     private @Nullable String user;
@@ -19,27 +19,27 @@ abstract class ServerMechanism extends Mechanism implements SaslServer {
         return step(response);
     }
 
-    /** The user, after a complete login. */
+    /** Returns the authenticated user. */
     @Override
     public final @Nullable String getAuthorizationID() {
         requireComplete();
         return user;
     }
 
-    final void letIn(String newUser) {
+    final void completeAs(String newUser) {
         user = newUser;
         complete();
     }
 
-    /** Kafka's brokers let nobody act for others. */
-    static void requireSame(String authorizationId, String user) throws SaslException {
+    /** Rejects impersonation, as brokers do. */
+    static void requireOwnIdentity(String authorizationId, String user) throws SaslException {
         if (!authorizationId.isEmpty() && !authorizationId.equals(user)) {
             throw new AuthenticationException("The authorization id is not the user name.");
         }
     }
 
-    /** The same for all who are refused, so that nobody learns which users there are. */
-    static SaslException refusal() {
+    /** Creates the one error for an unknown user and a wrong password, so that clients cannot enumerate users. */
+    static SaslException invalidCredentials() {
         return new AuthenticationException("The user name or the password is wrong.");
     }
 }

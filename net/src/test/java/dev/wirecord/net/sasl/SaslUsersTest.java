@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,22 @@ class SaslUsersTest {
         assertEquals(List.of("PLAIN", "SCRAM-SHA-256", SCRAM), users.mechanisms());
         SaslException refusal = assertThrows(SaslException.class, () -> users.newServer("GSSAPI"));
         assertEquals(
-                "There is no login with GSSAPI, only with PLAIN, SCRAM-SHA-256, SCRAM-SHA-512.", refusal.getMessage());
+                "mechanism must be one of [PLAIN, SCRAM-SHA-256, SCRAM-SHA-512], but was GSSAPI", refusal.getMessage());
+    }
+
+    @Test
+    void mechanismsAreSelectable() {
+        SaslUsers scramOnly = users.withMechanisms(SCRAM, SCRAM);
+        assertEquals(List.of(SCRAM), scramOnly.mechanisms());
+        assertThrows(SaslException.class, () -> scramOnly.newServer("PLAIN"));
+        assertEquals(3, users.mechanisms().size());
+        assertThrows(IllegalArgumentException.class, users::withMechanisms);
+
+        SaslUsers stored = SaslUsers.fromScramCredentials((user, mechanism) -> Optional.empty());
+        assertEquals(
+                "mechanisms must be one or more of [SCRAM-SHA-256, SCRAM-SHA-512], but were [PLAIN]",
+                assertThrows(IllegalArgumentException.class, () -> stored.withMechanisms("PLAIN"))
+                        .getMessage());
     }
 
     @Test
@@ -68,7 +84,7 @@ class SaslUsersTest {
     @ValueSource(strings = {"", "alice", "\0alice", "\0alice\0secret\0", "\0\0alice\0secret"})
     void plainHasThreeParts(String response) {
         SaslException refusal = assertThrows(SaslException.class, () -> answer("PLAIN", response));
-        assertTrue(refusal.toString().contains("A login with PLAIN has 3 parts, not "), refusal.toString());
+        assertTrue(refusal.toString().contains("A PLAIN message must have 3 parts, but had "), refusal.toString());
     }
 
     /** The first wants channel binding, and the second would have wanted it. */
@@ -79,12 +95,13 @@ class SaslUsersTest {
                 "y,,n=alice,r=abc",
                 "n,,n=alice",
                 "n,,n=,r=abc",
+                "n,,n=al\0ice,r=abc",
                 "n,,n=al=ice,r=abc",
                 "n,,n=al\u00efce,r=abc"
             })
     void whatKafkaDoesNotTakeForScramIsRefused(String response) throws Exception {
         SaslException refusal = assertThrows(SaslException.class, () -> answer(SCRAM, response));
-        assertEquals("This is not a message of SCRAM, or not one of this login.", refusal.getMessage());
+        assertEquals("Malformed or unexpected SCRAM message.", refusal.getMessage());
         SaslServer broker = Logins.kafkaServer(SCRAM, "alice", "secret");
         assertThrows(SaslException.class, () -> broker.evaluateResponse(response.getBytes(UTF_8)));
     }
