@@ -23,7 +23,9 @@ class SessionLifetimeTest {
     @CsvSource({"1, closed", "9223372036855, 0", "9223372036854775807, 0"})
     void isAnnouncedAndEnforcedWithoutOverflow(long millis, String afterAPause) throws Exception {
         try (KafkaServer server = SaslScript.start(builder.sessionLifetime(Duration.ofMillis(millis)))) {
-            assertEquals(millis, announced(server, "PLAIN", SaslScript.plain("bob", SecureListeners.PASSWORD)));
+            assertEquals(
+                    Math.min(millis, Duration.ofDays(36_500).toMillis()),
+                    announced(server, "PLAIN", SaslScript.plain("bob", SecureListeners.PASSWORD)));
             assertEquals(
                     0,
                     announced(server, "SCRAM-SHA-256", "n,,n=bob,r=nonce".getBytes(UTF_8)),

@@ -9,6 +9,9 @@ final class SessionLifetime {
     /** A broker's minimum interval between the starts of two re-authentications. */
     private static final long MIN_INTERVAL_MS = 1000;
 
+    /** kafka-clients converts the lifetime to nanoseconds, and cannot connect if that overflows. */
+    private static final long MAX_MS = Duration.ofDays(100 * 365).toMillis();
+
     private final long millis;
     private long announcedMillis;
     private @Nullable Long startNanos;
@@ -16,7 +19,7 @@ final class SessionLifetime {
 
     /** Creates a lifetime that has not started; zero means that sessions do not expire. */
     SessionLifetime(Duration lifetime) {
-        this.millis = TimeUnit.MILLISECONDS.convert(lifetime);
+        this.millis = Math.min(TimeUnit.MILLISECONDS.convert(lifetime), MAX_MS);
     }
 
     long millis() {
