@@ -11,8 +11,10 @@ import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.rule.Rules;
+import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
@@ -35,12 +37,16 @@ public final class KafkaServer implements ScriptedBroker {
     private final Exchanges exchanges;
     private final Acceptor acceptor;
 
-    KafkaServer(CodecRegistry registry, ListenerConfig listener, Supplier<ServerAuthenticator> authenticators)
+    KafkaServer(
+            CodecRegistry registry,
+            ListenerConfig listener,
+            Supplier<ServerAuthenticator> authenticators,
+            Map<Integer, Versions> versions)
             throws IOException {
         this.dispatcher = new Dispatcher(registry, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
         OfferedVersions offered =
-                new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE);
+                new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE, versions);
         this.acceptor = Acceptor.start(
                 listener,
                 client -> new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher)

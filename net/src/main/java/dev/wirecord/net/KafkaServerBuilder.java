@@ -2,13 +2,17 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
+import dev.wirecord.net.internal.server.VersionRestrictions;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +41,7 @@ public final class KafkaServerBuilder {
     private @Nullable CodecRegistry registry;
     private @Nullable SaslUsers users;
     private Duration sessionLifetime = Duration.ZERO;
+    private final Map<Class<?>, Versions> versions = new LinkedHashMap<>();
 
     KafkaServerBuilder() {}
 
@@ -88,7 +93,8 @@ public final class KafkaServerBuilder {
 
     /**
      * Sets the lifetime of a SASL session, like a broker's {@code connections.max.reauth.ms} (KIP-368). After it, any request
-     * that does not start re-authentication closes the connection. By default sessions do not expire.
+     * that does not start re-authentication closes the connection. By default sessions do not expire. The lifetime is
+     * capped at 100 years, because much longer ones overflow in kafka-clients.
      *
      * @throws IllegalArgumentException if the lifetime is shorter than 1 ms
      */
@@ -149,20 +155,42 @@ public final class KafkaServerBuilder {
     }
 
     /**
+     * Restricts an API to a range of versions, both inclusive. ApiVersions advertises the range while the API is served. As on a
+     * broker, a request outside it closes the connection, except that ApiVersions gets UNSUPPORTED_VERSION; no rule sees either.
+     * A later call for the same request replaces the range.
+     *
+     * @param request the request record, which {@link #start} looks up in the registry
+     * @throws IllegalArgumentException unless {@code 0 <= lowest <= highest <= 32767}
+     */
+    public KafkaServerBuilder versions(Class<?> request, int lowest, int highest) {
+        Objects.requireNonNull(request, "request");
+        if (lowest < 0 || lowest > highest || highest > Versions.MAX) {
+            throw new IllegalArgumentException(
+                    "versions of " + request.getSimpleName() + " must satisfy 0 <= lowest <= highest <= " + Versions.MAX
+                            + ", but were " + lowest + " and " + highest);
+        }
+        versions.put(request, Versions.range(lowest, highest));
+        return this;
+    }
+
+    /**
      * Starts the server.
      *
+     * @throws IllegalArgumentException if {@link #versions} was given a request or a version that the registry lacks
      * @throws IllegalStateException when clients need certificates, and the server does not speak TLS
      * @throws UncheckedIOException when nobody can listen on that address
      */
     public KafkaServer start() {
+        CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;
         // Copies, so that reusing this builder does not change a running server.
         SaslUsers serverUsers = users;
         Duration lifetime = sessionLifetime;
         try {
             return new KafkaServer(
-                    registry == null ? CodecRegistry.load() : registry,
+                    codecs,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
-                    () -> new ServerAuthenticator(serverUsers, lifetime));
+                    () -> new ServerAuthenticator(serverUsers, lifetime),
+                    VersionRestrictions.resolve(versions, codecs));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

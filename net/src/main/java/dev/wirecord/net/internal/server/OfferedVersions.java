@@ -27,29 +27,43 @@ public final class OfferedVersions {
     private final Set<Integer> builtIn;
     private final Map<Integer, Versions> fallbackVersions;
     private final Fallback fallback;
+    private final Map<Integer, Versions> restrictions;
+
+    /** Creates an offer without restrictions. */
+    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback) {
+        this(dispatcher, builtIn, fallback, Map.of());
+    }
 
     /**
      * Creates the offer of a server or of one broker of a mock.
      *
      * @param builtIn the keys of the APIs that are advertised without a rule
+     * @param restrictions the only versions to offer of some APIs, by API key
      */
-    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback) {
+    public OfferedVersions(
+            Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback, Map<Integer, Versions> restrictions) {
         this.registry = dispatcher.registry();
         this.dispatcher = dispatcher;
         this.builtIn = builtIn;
         this.fallbackVersions = fallback.versions();
         this.fallback = fallback;
+        this.restrictions = restrictions;
     }
 
     /** Returns whether the API and version of a request are supported. */
     boolean accepts(RequestId id) {
+        if (isExcluded(id)) {
+            return false;
+        }
         Versions served = fallbackVersions.get(id.apiKey());
         return served == null ? dispatcher.hasRules(id) || isBuiltIn(id) : served.contains(id.apiVersion());
     }
 
     /** Creates the response to an ApiVersions request. */
     ApiVersionsResponse response(Exchange exchange) {
-        KafkaError error = isBuiltIn(exchange.id()) ? fallback.check(exchange) : KafkaError.UNSUPPORTED_VERSION;
+        KafkaError error = isBuiltIn(exchange.id()) && !isExcluded(exchange.id())
+                ? fallback.check(exchange)
+                : KafkaError.UNSUPPORTED_VERSION;
         Map<String, Integer> features = fallback.features();
         return new ApiVersionsResponseBuilder()
                 .apiKeys(apis())
@@ -65,6 +79,10 @@ public final class OfferedVersions {
                 .build();
     }
 
+    private boolean isExcluded(RequestId id) {
+        return !restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion());
+    }
+
     private static boolean isBuiltIn(RequestId id) {
         return ServerAuthenticator.CONNECTION_APIS.contains(id.apiKey())
                 && versions(Catalog.REGISTRY, id.apiKey()).contains(id.apiVersion());
@@ -75,18 +93,23 @@ public final class OfferedVersions {
         builtIn.forEach(apiKey -> served.put(apiKey, versions(Catalog.REGISTRY, apiKey)));
         dispatcher.apisWithRules().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
         served.putAll(fallbackVersions);
+        if (restrictions.getOrDefault(ApiKeys.SASL_HANDSHAKE, Versions.ALL).highest() == 0) {
+            // kafka-clients sends SaslAuthenticate whenever it is advertised, even where v0 requires raw tokens.
+            served.remove(ApiKeys.SASL_AUTHENTICATE);
+        }
         return served.entrySet().stream()
                 .map(api -> offer(api.getKey(), api.getValue()))
                 .toList();
     }
 
-    private static ApiVersion offer(int apiKey, Versions versions) {
+    private ApiVersion offer(int apiKey, Versions versions) {
         // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
         int lowest = apiKey == ApiKeys.PRODUCE ? 0 : versions.lowest();
+        Versions advertised = restrictions.getOrDefault(apiKey, Versions.range(lowest, versions.highest()));
         return new ApiVersionsResponse_ApiVersionBuilder()
                 .apiKey((short) apiKey)
-                .minVersion((short) lowest)
-                .maxVersion((short) versions.highest())
+                .minVersion((short) advertised.lowest())
+                .maxVersion((short) advertised.highest())
                 .build();
     }
 
