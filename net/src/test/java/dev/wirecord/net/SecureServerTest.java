@@ -7,16 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.DescribeClusterRequest;
 import dev.wirecord.kafka.DescribeClusterRequestBuilder;
 import dev.wirecord.kafka.DescribeClusterResponseBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
+import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.net.sasl.ScramCredential;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.auth.callback.Callback;
@@ -34,9 +38,12 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.apache.kafka.common.security.scram.internals.ScramFormatter;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -111,6 +118,64 @@ class SecureServerTest {
                     refusal(server, login("SASL_PLAINTEXT", mechanism, "a wrong one")));
             assertTrue(server.exchanges().all().stream()
                     .noneMatch(said -> said.toString().contains("secret")));
+        }
+    }
+
+    @Test
+    void withStoredKeysAndOneMechanism() throws Exception {
+        var stored = new ScramFormatter(ScramMechanism.SCRAM_SHA_512).generateCredential(PASSWORD, 8192);
+        byte[] salt = stored.salt();
+        byte[] storedKey = stored.storedKey();
+        byte[] serverKey = stored.serverKey();
+        // tag::manual[]
+        Map<String, ScramCredential> keys = Map.of("alice", ScramCredential.of(salt, storedKey, serverKey, 8192));
+        SaslUsers users = SaslUsers.fromScramCredentials((user, mechanism) -> Optional.ofNullable(keys.get(user)))
+                .withMechanisms("SCRAM-SHA-512");
+        // end::manual[]
+        try (KafkaServer server = start(KafkaServer.builder().sasl(users))) {
+            assertEquals("ours", clusterId(server, login("SASL_PLAINTEXT", "SCRAM-SHA-512", PASSWORD)));
+            assertInstanceOf(
+                    SaslAuthenticationException.class,
+                    refusal(server, login("SASL_PLAINTEXT", "SCRAM-SHA-512", "wrong")));
+            assertInstanceOf(
+                    UnsupportedSaslMechanismException.class,
+                    refusal(server, login("SASL_PLAINTEXT", "SCRAM-SHA-256", PASSWORD)));
+        }
+        Manual.requireExample("authentication.md", SecureServerTest.class);
+    }
+
+    @Test
+    void saslOnAPlaintextPortFailsAtOnce() {
+        try (KafkaServer server = start(KafkaServer.builder())) {
+            assertInstanceOf(
+                    IllegalSaslStateException.class, refusal(server, login("SASL_PLAINTEXT", "PLAIN", PASSWORD)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void kafkaClientsNegotiatesRestrictedVersions(int version) throws Exception {
+        try (KafkaServer server = start(KafkaServer.builder()
+                .sasl(USERS)
+                .versions(ApiVersionsRequest.class, 0, version)
+                .versions(SaslAuthenticateRequest.class, version, version)
+                .versions(DescribeClusterRequest.class, version, version))) {
+            assertEquals("ours", clusterId(server, login("SASL_PLAINTEXT", "SCRAM-SHA-256", PASSWORD)));
+        }
+    }
+
+    @Test
+    void kafkaClientsAcceptsTheLongestSessionLifetime() throws Exception {
+        try (KafkaServer server =
+                start(KafkaServer.builder().sasl(USERS).sessionLifetime(Duration.ofMillis(Long.MAX_VALUE)))) {
+            assertEquals("ours", clusterId(server, login("SASL_PLAINTEXT", "PLAIN", PASSWORD)));
+        }
+    }
+
+    @Test
+    void kafkaClientsSendsRawTokensIfOnlyHandshakeV0IsOffered() throws Exception {
+        try (KafkaServer server = start(KafkaServer.builder().sasl(USERS).versions(SaslHandshakeRequest.class, 0, 0))) {
+            assertEquals("ours", clusterId(server, login("SASL_PLAINTEXT", "PLAIN", PASSWORD)));
         }
     }
 
