@@ -120,7 +120,7 @@ public final class MockBroker implements ScriptedBroker {
         rules = dispatcher.rules();
         exchanges = new Exchanges(dispatcher);
         ports = new BrokerPorts(
-                dispatcher, options.listener(), options.brokers(), options::newLogin, apis, cluster.id(), lock);
+                dispatcher, options.listener(), options.brokers(), options.authenticators(), apis, cluster.id(), lock);
         lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
     }
 

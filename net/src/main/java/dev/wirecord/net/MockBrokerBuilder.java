@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +66,10 @@ public final class MockBrokerBuilder {
         return new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
     }
 
-    ServerAuthenticator newLogin() {
-        return new ServerAuthenticator(users, Duration.ZERO);
+    Supplier<ServerAuthenticator> authenticators() {
+        // Copied, because the builder can be changed and reused while the mock runs.
+        SaslUsers current = users;
+        return () -> new ServerAuthenticator(current, Duration.ZERO);
     }
 
     /** What clients speak with the brokers, in Kafka's words. */

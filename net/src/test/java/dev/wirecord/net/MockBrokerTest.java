@@ -12,6 +12,7 @@ import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatchBuilder;
 import java.time.Duration;
@@ -302,6 +303,20 @@ class MockBrokerTest {
                     (failure.getCause() == null ? failure : failure.getCause())
                             .getClass()
                             .getSimpleName());
+        }
+    }
+
+    @Test
+    void reusingTheBuilderDoesNotChangeARunningMock() throws Exception {
+        MockBrokerBuilder builder = MockBroker.builder();
+        try (MockBroker plaintext = builder.start()) {
+            builder.sasl(SaslUsers.of(Map.of("alice", "secret")));
+
+            try (RawClient client = new RawClient(plaintext.address())) {
+                assertEquals(
+                        1,
+                        client.add(12, MockRequests.autoCreate("orders")).send().readCorrelationId());
+            }
         }
     }
 }

@@ -31,7 +31,7 @@ public final class BrokerPorts {
             Dispatcher dispatcher,
             ListenerConfig listener,
             int brokers,
-            Supplier<ServerAuthenticator> logins,
+            Supplier<ServerAuthenticator> authenticators,
             Apis apis,
             String clusterId,
             ClusterLock lock)
@@ -43,12 +43,12 @@ public final class BrokerPorts {
                 int id = ports.size() + 1;
                 Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher);
                 OfferedVersions offered =
-                        new OfferedVersions(dispatcher, logins.get().apis(), fallback);
+                        new OfferedVersions(dispatcher, authenticators.get().apis(), fallback);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
                         client -> new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher)
-                                .serve(new ServerConnection(dispatcher, offered, logins.get(), fallback)),
+                                .serve(new ServerConnection(dispatcher, offered, authenticators.get(), fallback)),
                         dispatcher.threads(),
                         lock));
             }
