@@ -18,15 +18,19 @@ public final class FrameInput {
     /** The largest frame that fits into an array with its size prefix. */
     public static final int MAX_FRAME_BYTES = Integer.MAX_VALUE - 8 - Integer.BYTES;
 
-    /** Small, because every idle connection holds one. Larger reads bypass it. */
-    private static final int BUFFER_BYTES = 4096;
+    /** A large buffer saves system calls, but every idle connection holds one. */
+    private static final int LARGE_BUFFER_BYTES = 1 << 16;
+
+    private static final int SMALL_BUFFER_BYTES = 1 << 12;
 
     private static final int FIRST_ALLOCATION = 1 << 15;
     private static final int GROWTH_FACTOR = 4;
 
     private final InputStream in;
     private final boolean readsRequests;
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+    private final ByteBuffer buffer = ByteBuffer.allocate(
+                    SocketStreams.areFewOpen() ? LARGE_BUFFER_BYTES : SMALL_BUFFER_BYTES)
+            .limit(0);
     private int size;
     private boolean isFirst = true;
 
@@ -126,7 +130,7 @@ public final class FrameInput {
 
     /** Reads at least one byte of the current frame, and returns the number of bytes read. */
     int read(byte[] target, int offset, int length) throws IOException {
-        if (!buffer.hasRemaining() && length >= BUFFER_BYTES) {
+        if (!buffer.hasRemaining() && length >= SMALL_BUFFER_BYTES) {
             int count = in.read(target, offset, length);
             if (count < 0) {
                 throw truncated();
@@ -145,7 +149,7 @@ public final class FrameInput {
     private boolean fill(int wanted) throws IOException {
         while (buffer.remaining() < wanted) {
             buffer.compact().flip();
-            int count = in.read(buffer.array(), buffer.limit(), BUFFER_BYTES - buffer.limit());
+            int count = in.read(buffer.array(), buffer.limit(), buffer.capacity() - buffer.limit());
             if (count < 0) {
                 return false;
             }

@@ -37,8 +37,13 @@ final class SocketStreams {
         OPEN.decrementAndGet();
     }
 
+    /** Returns whether so few sockets are open that each can afford large buffers. */
+    static boolean areFewOpen() {
+        return OPEN.get() <= MAX_OPEN_WITH_LARGE_CHUNKS;
+    }
+
     private static int chunk(int length) {
-        return Math.min(length, OPEN.get() <= MAX_OPEN_WITH_LARGE_CHUNKS ? LARGE_CHUNK : SMALL_CHUNK);
+        return Math.min(length, areFewOpen() ? LARGE_CHUNK : SMALL_CHUNK);
     }
 
     private final class Input extends FilterInputStream {
