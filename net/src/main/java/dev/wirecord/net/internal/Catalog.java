@@ -15,7 +15,6 @@ public final class Catalog {
 
     /** Returns the APIs of a registry, completed with those of Kafka's that it lacks. */
     public static CodecRegistry complete(CodecRegistry registry) {
-
         return REGISTRY.with(registry.entries().stream()
                 .filter(entry -> entry.type() == MessageType.REQUEST || entry.type() == MessageType.RESPONSE)
                 // Retired APIs have no codec.

@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The ports of a mock's brokers, which share rules and exchanges. */
+/** The ports of a mock's brokers, which share one dispatcher. */
 public final class BrokerPorts {
 
     private final Dispatcher dispatcher;
@@ -36,7 +36,6 @@ public final class BrokerPorts {
             String clusterId,
             ClusterLock lock)
             throws IOException {
-
         this.dispatcher = dispatcher;
         try {
             while (ports.size() < brokers) {

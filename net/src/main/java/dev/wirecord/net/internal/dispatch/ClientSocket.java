@@ -44,7 +44,6 @@ public final class ClientSocket {
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
     public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
             throws IOException {
-
         this.transport = transport;
         this.limits = limits;
         this.dispatcher = dispatcher;

@@ -39,7 +39,6 @@ public final class StreamedFrame {
     public int read() throws IOException {
         requireLeft(1);
         int value = in.read();
-
         left--;
         return value;
     }
@@ -63,7 +62,6 @@ public final class StreamedFrame {
         requireLeft(count);
         for (int rest = count; rest > 0; ) {
             int length = in.read(slice, 0, Math.min(rest, slice.length));
-
             write(slice, length);
             rest -= length;
             left -= length;
