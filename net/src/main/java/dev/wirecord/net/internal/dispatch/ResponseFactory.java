@@ -41,7 +41,7 @@ public final class ResponseFactory {
     }
 
     /** Encodes a {@link Response.Body}, and returns any other response as it is. */
-    Response encode(Request request, Response response) {
+    public Response encode(Request request, Response response) {
         return response instanceof Response.Body record ? encode(request, header(request), record.body()) : response;
     }
 

@@ -1,9 +1,6 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.conversation.RequestId;
-import dev.wirecord.frame.Frames;
-import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeResponse;
@@ -13,7 +10,6 @@ import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -97,19 +93,10 @@ final class AuthenticationStage implements Handler {
 
     /** Reads a response as the client will, because a rule may use its own records. Returns null if there is none. */
     private @Nullable Object decode(Request request, @Nullable Response response) {
-        RequestId id = request.id();
         try {
-            ByteBuffer bytes;
-            if (response instanceof Response.Frame frame) {
-                bytes = frame.bytes().duplicate();
-            } else if (response instanceof Response.Body record) {
-                bytes = ByteBuffer.wrap(new Frames(dispatcher.registry())
-                        .encodeResponse(
-                                id.apiKey(), id.apiVersion(), new ResponseHeader(id.correlationId()), record.body()));
-            } else {
-                return null;
-            }
-            return request.exchange().response(Catalog.FRAMES, bytes).body();
+            return response != null && dispatcher.responses().encode(request, response) instanceof Response.Frame frame
+                    ? request.exchange().response(Catalog.FRAMES, frame.bytes()).body()
+                    : null;
         } catch (RuntimeException e) {
             // The responder fails to encode it too, logs that, and sends UNKNOWN_SERVER_ERROR.
             return null;
