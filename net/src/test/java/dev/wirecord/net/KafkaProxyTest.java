@@ -183,7 +183,7 @@ class KafkaProxyTest {
 
     /** As librdkafka and old clients ask; Kafka answers in version 0. */
     @Test
-    void versionsThatNobodyKnowsPassAndAreCounted() throws Exception {
+    void anUnknownVersionOfApiVersionsIsRejectedAndCounted() throws Exception {
         Endpoint start = Endpoint.parse(proxy.address());
         try (Socket client = new Socket(start.host(), start.port())) {
             byte[] apiVersions99 = HexFormat.of().parseHex("0000000b" + "0012" + "0063" + "00000007" + "ffff00");

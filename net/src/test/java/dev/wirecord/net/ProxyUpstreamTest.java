@@ -1,9 +1,11 @@
 package dev.wirecord.net;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
@@ -34,11 +36,13 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -295,6 +299,27 @@ class ProxyUpstreamTest {
             }
 
             assertEquals(List.of(2, 4), client.send().readUntilClosed());
+        }
+    }
+
+    @Test
+    void anUnknownVersionPassesItsRuleAndIsCounted() throws Exception {
+        byte[] heartbeat99 = HexFormat.of().parseHex("0000000b" + "000c" + "0063" + "00000007" + "ffff00");
+        byte[] response = HexFormat.of().parseHex("00000006" + "00000007" + "cafe");
+        try (ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                KafkaProxy proxy = KafkaProxy.to("127.0.0.1:" + broker.getLocalPort());
+                RawClient client = new RawClient(proxy.address())) {
+            proxy.on(HeartbeatRequest.class).fail(KafkaError.NOT_COORDINATOR);
+            client.add(heartbeat99).send();
+            broker.setSoTimeout(client.socket().getSoTimeout());
+            try (Socket upstream = broker.accept()) {
+                upstream.setSoTimeout(broker.getSoTimeout());
+                assertArrayEquals(heartbeat99, upstream.getInputStream().readNBytes(heartbeat99.length));
+                upstream.getOutputStream().write(response);
+            }
+
+            assertArrayEquals(response, client.read().orElseThrow().array());
+            assertEquals(1, proxy.undecoded());
         }
     }
 
