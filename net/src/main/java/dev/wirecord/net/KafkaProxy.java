@@ -99,7 +99,7 @@ public final class KafkaProxy implements ScriptedBroker {
         return exchanges;
     }
 
-    /** Closes all connections, after forwarding the acks=0 requests that have arrived. That takes at most 5 seconds. */
+    /** Closes all connections, after forwarding the acks=0 requests that have arrived. Forwarding stops after 5 seconds. */
     @Override
     public void close() {
         server.close();

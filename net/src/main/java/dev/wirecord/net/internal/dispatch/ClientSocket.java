@@ -151,7 +151,7 @@ public final class ClientSocket {
         queue.unsent().forEach(request -> dispatcher.log().finish(request.exchange()));
     }
 
-    /** Closes the connection because its upstream is gone, with little patience for responses that a rule withholds. */
+    /** Closes the connection because its upstream has closed. Pending handlers get only the linger time. */
     public void closeSoon() {
         synchronized (this) {
             if (!isReading) {

@@ -104,7 +104,7 @@ public final class Dialer {
         throw mostSpecific(failures);
     }
 
-    /** Prefers what a peer said to a timeout, and that to a socket error: a broker rarely listens on all addresses. */
+    /** Prefers a protocol error to a timeout, and that to a socket error: a broker rarely listens on all addresses. */
     private static IOException mostSpecific(List<IOException> failures) {
         IOException chosen = Collections.max(failures, Comparator.comparingInt(Dialer::specificity));
         failures.remove(chosen);
