@@ -178,7 +178,7 @@ public final class Conversation {
     /** Whether a Produce request expects a response. */
     private static boolean hasAcks(RequestId id, ByteBuffer frame) {
         int end = Math.min(frame.limit(), frame.position() + MOST_BYTES_BEFORE_ACKS);
-        ByteReader in = ByteReader.of(frame.duplicate().limit(end), ReadProfile.KAFKA, ReadLimits.DEFAULT)
+        ByteReader in = ByteReader.viewOf(frame.duplicate().limit(end), ReadProfile.KAFKA, ReadLimits.DEFAULT)
                 .skip(Integer.BYTES);
         boolean isFlexible = id.apiVersion() >= FIRST_FLEXIBLE_PRODUCE;
         RequestHeader.CODEC.read(in, isFlexible ? 2 : 1);

@@ -2,6 +2,8 @@ package dev.wirecord.conversation;
 
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
 import java.nio.ByteBuffer;
 
 /**
@@ -45,7 +47,7 @@ final class SaslTokens {
     void request(RequestId id, ByteBuffer frame) {
         if (isHandshake(id)) {
             state = State.HANDSHAKE_SENT;
-            ByteReader in = ByteReader.of(frame).skip(Integer.BYTES);
+            ByteReader in = ByteReader.viewOf(frame, ReadProfile.STRICT, ReadLimits.DEFAULT).skip(Integer.BYTES);
             RequestHeader.CODEC.read(in, 1);
             isPlain = in.readString().equals("PLAIN");
         }

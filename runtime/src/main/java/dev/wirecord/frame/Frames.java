@@ -27,7 +27,7 @@ import java.util.Objects;
  * of that array. They change when the array is written to again, for example because a pool reuses the buffer. {@link
  * #copy(RequestFrame)} and {@link #copy(ResponseFrame)} make a frame that can be kept; for messages decoded without a
  * frame {@link dev.wirecord.codec.VersionedCodec#copy} does the same. Direct and read-only buffers are copied when they
- * are decoded, so messages from them can be kept as they are.
+ * are decoded, so messages from them can be kept as they are, unless you opt out with {@link #withViews}.
  */
 public final class Frames {
 
@@ -36,6 +36,7 @@ public final class Frames {
     private final CodecRegistry registry;
     private final ReadProfile profile;
     private final ReadLimits limits;
+    private final boolean views;
 
     /** For the registry's messages, which are read strictly and within the default limits. */
     public Frames(CodecRegistry registry) {
@@ -44,9 +45,39 @@ public final class Frames {
 
     /** For the registry's messages, which are read as strictly as {@code profile} says. */
     public Frames(CodecRegistry registry, ReadProfile profile, ReadLimits limits) {
+        this(registry, profile, limits, /* views= */ false);
+    }
+
+    private Frames(CodecRegistry registry, ReadProfile profile, ReadLimits limits, boolean views) {
         this.registry = Objects.requireNonNull(registry, "registry");
         this.profile = Objects.requireNonNull(profile, "profile");
         this.limits = Objects.requireNonNull(limits, "limits");
+        this.views = views;
+    }
+
+    /**
+     * Returns an instance that decodes direct and read-only buffers in place instead of copying them. {@code Records}
+     * and {@code ByteBuffer} components and unknown tagged fields are then read-only views of the buffer. All other
+     * values, including strings and {@code byte[]} components, are copies. Values and errors are the same as without
+     * views, and so is the handling of buffers with an accessible array.
+     *
+     * <p>The caller manages the lifetime of the buffer; a view does not retain a pooled or reference-counted one:
+     *
+     * <ul>
+     *   <li>Do not overwrite, release or unmap the buffer while a view is in use. A view of a reused buffer returns
+     *       other data, possibly that of another connection, and a view of freed memory can crash the JVM. Changing the
+     *       buffer's position, limit or byte order is safe.
+     *   <li>Batches, cursors and records obtained from a view, messages built from its components, and their {@code
+     *       equals} and {@code hashCode} count as uses.
+     *   <li>{@link #gatherRequest}, {@link #gatherResponse} and a {@link ByteWriter#gathering() gathering} writer pass
+     *       views on. Keep the buffer until the socket write has completed.
+     *   <li>To keep a message longer, call {@link #copy(RequestFrame)} or {@link #copy(ResponseFrame)} before releasing
+     *       the buffer. The results of {@link #encodeRequest}, {@link #encodeResponse}, {@code Records.filter} and
+     *       {@code Records.map} are independent of the buffer too.
+     * </ul>
+     */
+    public Frames withViews() {
+        return views ? this : new Frames(registry, profile, limits, /* views= */ true);
     }
 
     /**
@@ -175,7 +206,7 @@ public final class Frames {
      * @throws UnsupportedVersionException when the request does not have the header's version
      */
     public RequestFrame<?> decodeRequest(ByteBuffer bytes) {
-        ByteReader in = openFrame(bytes);
+        ByteReader in = open(firstFrame(bytes));
         RequestHeader header = readRequestHeader(in);
         MessageCodec<?> codec = registry.request(header.requestApiKey());
         Object body = readBody(in, codec, header.requestApiVersion());
@@ -184,14 +215,22 @@ public final class Frames {
     }
 
     /**
-     * Reads the header of a request without moving the buffer's position. The registry need not have the request's
-     * version, so that a server can answer a version that it does not know (KIP-511).
+     * Reads the header of a request without moving the buffer's position. The body is neither read nor copied. The
+     * registry need not have the request's version, so that a server can answer a version that it does not know
+     * (KIP-511).
      *
      * @throws MalformedMessageException when the bytes are not such a frame
      * @throws UnknownApiException when the registry has no request with the header's key
      */
     public RequestHeader decodeRequestHeader(ByteBuffer bytes) {
-        return readRequestHeader(openFrame(bytes));
+        ByteBuffer frame = firstFrame(bytes);
+        ByteReader in = ByteReader.viewOf(frame, profile, limits).skip(SIZE_PREFIX);
+        RequestHeader header = readRequestHeader(in);
+        if (views || frame.hasArray() || header.taggedFields().isEmpty()) {
+            return header;
+        }
+        // Tagged fields must not be views without the opt-in, so read them again from a copy of the header.
+        return readRequestHeader(open(frame.limit(frame.position() + in.offset())));
     }
 
     private RequestHeader readRequestHeader(ByteReader in) {
@@ -213,7 +252,7 @@ public final class Frames {
      * @throws UnsupportedVersionException when the response does not have that version
      */
     public ResponseFrame<?> decodeResponse(ByteBuffer bytes, int apiKey, int apiVersion) {
-        ByteReader in = openFrame(bytes);
+        ByteReader in = open(firstFrame(bytes));
         MessageCodec<?> codec = registry.response(apiKey);
         ResponseHeader header =
                 ResponseHeader.CODEC.read(in, HeaderVersions.response(apiKey, apiVersion, codec.flexible()));
@@ -292,19 +331,24 @@ public final class Frames {
     }
 
     /** Returns a reader that begins after the size prefix and ends with the frame. */
-    private ByteReader openFrame(ByteBuffer bytes) {
+    private ByteReader open(ByteBuffer frame) {
+        ByteReader in = views ? ByteReader.viewOf(frame, profile, limits) : ByteReader.of(frame, profile, limits);
+        return in.skip(SIZE_PREFIX);
+    }
+
+    /** Returns a duplicate of the buffer that ends with its first frame. */
+    private ByteBuffer firstFrame(ByteBuffer bytes) {
         int present = bytes.remaining() - SIZE_PREFIX;
         if (present < 0) {
             throw new MalformedMessageException("expected the int32 size of a frame", 0, bytes.remaining());
         }
-        // Read from the buffer itself, in Kafka's byte order: a reader would copy a direct buffer with all frames in
-        // it.
-        int size = bytes.duplicate().getInt(bytes.position());
+        // A duplicate is big-endian, whatever the caller's byte order is.
+        ByteBuffer frame = bytes.duplicate();
+        int size = frame.getInt(frame.position());
         FrameBytes.requireSize(size, limits, SIZE_PREFIX, present);
         if (size > present) {
             throw new MalformedMessageException("a frame of " + size + " bytes", SIZE_PREFIX, present);
         }
-        return ByteReader.of(bytes.duplicate().limit(bytes.position() + SIZE_PREFIX + size), profile, limits)
-                .skip(SIZE_PREFIX);
+        return frame.limit(frame.position() + SIZE_PREFIX + size);
     }
 }

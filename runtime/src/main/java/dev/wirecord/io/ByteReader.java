@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Reads Kafka's encodings from a byte array, one after the other. It checks lengths against the remaining bytes before
+ * Reads Kafka's encodings from a byte array or a buffer, one after the other. It checks lengths against the remaining bytes before
  * it allocates memory. Every failure is a {@link MalformedMessageException} with the offset.
  *
- * <p>Slices that a reader returns share its array. Use an instance from one thread at a time.
+ * <p>Slices that a reader returns share its memory. Use an instance from one thread at a time.
  */
 public final class ByteReader {
 
@@ -45,6 +45,17 @@ public final class ByteReader {
      */
     public static ByteReader of(ByteBuffer bytes, ReadProfile profile, ReadLimits limits) {
         return new ByteReader(Input.of(bytes, profile, limits));
+    }
+
+    /**
+     * Reads the remaining bytes of {@code bytes} in place, even if the buffer is direct or read-only. Its position does
+     * not move. The reader, and the slices, records and unknown tagged fields that it returns, are views of the buffer:
+     * do not overwrite or release the buffer while they are in use.
+     *
+     * @see dev.wirecord.frame.Frames#withViews
+     */
+    public static ByteReader viewOf(ByteBuffer bytes, ReadProfile profile, ReadLimits limits) {
+        return new ByteReader(Input.viewOf(bytes, profile, limits));
     }
 
     /** Returns the same bytes at the same offset, as codecs read them. Reading from it moves this reader. */
@@ -245,7 +256,7 @@ public final class ByteReader {
         return requireVarint().readCompactNullableBytesLength();
     }
 
-    /** Reads that many bytes as a read-only slice that shares the reader's array; null for -1. */
+    /** Reads that many bytes as a read-only slice that shares the reader's memory; null for -1. */
     public ByteBuffer readByteBuffer(int length) {
         return require(length, "bytes").readByteBuffer(length);
     }
@@ -255,7 +266,7 @@ public final class ByteReader {
         return require(length, "bytes").readByteArray(length);
     }
 
-    /** Reads that many bytes as record batches, which share the reader's array; null for -1. */
+    /** Reads that many bytes as record batches, which share the reader's memory; null for -1. */
     public Records readRecords(int length) {
         return require(length, "record batches").readRecords(length);
     }
@@ -360,7 +371,7 @@ public final class ByteReader {
         in.skipToIndex(in.start + endOffset);
     }
 
-    /** Reads an unknown tagged field up to its end, as a read-only slice that shares the reader's array. */
+    /** Reads an unknown tagged field up to its end, as a read-only slice that shares the reader's memory. */
     public ByteBuffer readUntilOffset(int endOffset) {
         return in.readUntilIndex(in.start + endOffset);
     }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * What codecs read messages from: Kafka's encodings in a byte array, one after the other. Programs use
+ * What codecs read messages from: Kafka's encodings in a byte array or a buffer, one after the other. Programs use
  * {@link ByteReader}.
  *
  * <p>An input does not check before every value that all of it is there. If a message is cut off, reading continues in
@@ -25,8 +25,16 @@ public final class Input extends NumberInput {
     /** The int32s that were read last, which {@link ArrayReader} gives again where the next are the same. */
     Int32List lastInt32List = Int32List.of();
 
+    /** All of {@link #source}, created on first use. Its slices need no {@code ByteBuffer} of their own. */
+    private Records sourceRecords;
+
     Input(byte[] buffer, int start, int limit, boolean strict, ReadLimits limits) {
         super(buffer, start, limit, strict);
+        this.limits = Objects.requireNonNull(limits, "limits");
+    }
+
+    private Input(ByteBuffer source, int limit, boolean strict, ReadLimits limits) {
+        super(source, limit, strict);
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
@@ -47,6 +55,15 @@ public final class Input extends NumberInput {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(bytes.position(), copy);
         return of(copy, profile, limits);
+    }
+
+    /** Reads the remaining bytes of any buffer in place. */
+    static Input viewOf(ByteBuffer bytes, ReadProfile profile, ReadLimits limits) {
+        if (bytes.hasArray()) {
+            return of(bytes, profile, limits);
+        }
+        // A slice is big-endian, and independent of the caller's position and limit.
+        return new Input(bytes.slice().asReadOnlyBuffer(), bytes.remaining(), isStrict(profile), limits);
     }
 
     private static boolean isStrict(ReadProfile profile) {
@@ -70,7 +87,7 @@ public final class Input extends NumberInput {
 
     /** An input of the bytes between two indexes of the array; its offsets count from the same byte as here. */
     Input between(int from, int to) {
-        Input part = new Input(buffer, start, to, strict, limits);
+        Input part = buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, to, strict, limits);
         part.position = from;
         return part;
     }
@@ -80,7 +97,7 @@ public final class Input extends NumberInput {
      * and the rest of the section is read if it has more.
      */
     public TaggedFields getTaggedFields(int at) {
-        return buffer[at] == 0 ? TaggedFields.EMPTY : unknownTaggedFields(at);
+        return getInt8(at) == 0 ? TaggedFields.EMPTY : unknownTaggedFields(at);
     }
 
     private TaggedFields unknownTaggedFields(int at) {
@@ -113,7 +130,7 @@ public final class Input extends NumberInput {
             return length < 0 ? null : "";
         }
         int at = position;
-        if (length <= limit - at && Utf8Decoder.isAsciiName(buffer, at, length)) {
+        if (buffer != null && length <= limit - at && Utf8Decoder.isAsciiName(buffer, at, length)) {
             position = at + length;
             return Utf8Decoder.decodeAscii(buffer, at, length);
         }
@@ -134,7 +151,7 @@ public final class Input extends NumberInput {
             position = at;
             throw malformed("a string of " + length + " bytes that are not UTF-8");
         }
-        return new String(buffer, at, length, StandardCharsets.UTF_8);
+        return new String(copyOfRange(at, length), StandardCharsets.UTF_8);
     }
 
     /** Reads the int32 length of bytes; null is refused. */
@@ -164,25 +181,44 @@ public final class Input extends NumberInput {
         return length;
     }
 
-    /** Reads bytes whose length has been read, as a read-only slice that shares the array; null for -1. */
+    /** Reads bytes whose length has been read, as a read-only slice that shares the input's memory; null for -1. */
     public ByteBuffer readByteBuffer(int length) {
-        return length < 0
-                ? null
-                : ByteBuffer.wrap(buffer, take(length), length).slice().asReadOnlyBuffer();
+        if (length < 0) {
+            return null;
+        }
+        return buffer != null
+                ? ByteBuffer.wrap(buffer, take(length), length).slice().asReadOnlyBuffer()
+                : source.slice(take(length), length);
     }
 
     /** Reads bytes whose length has been read, into an array of their own; null for -1. */
     public byte[] readByteArray(int length) {
+        return length < 0 ? null : copyOfRange(take(length), length);
+    }
+
+    /** Copies {@code length} bytes from index {@code at} into a new array. */
+    byte[] copyOfRange(int at, int length) {
+        if (buffer != null) {
+            return Arrays.copyOfRange(buffer, at, at + length);
+        }
+        byte[] copy = new byte[length];
+        source.get(at, copy);
+        return copy;
+    }
+
+    /** Reads record batches whose length has been read, which share the input's memory; null for -1. */
+    public Records readRecords(int length) {
         if (length < 0) {
             return null;
         }
-        int at = take(length);
-        return Arrays.copyOfRange(buffer, at, at + length);
+        return buffer != null ? Records.of(buffer, take(length), length) : sourceRecords().slice(take(length), length);
     }
 
-    /** Reads record batches whose length has been read, which share the array; null for -1. */
-    public Records readRecords(int length) {
-        return length < 0 ? null : Records.of(buffer, take(length), length);
+    private Records sourceRecords() {
+        if (sourceRecords == null) {
+            sourceRecords = Records.of(source);
+        }
+        return sourceRecords;
     }
 
     /** Reads the int32 number of an array's elements; null is refused. */
@@ -286,7 +322,7 @@ public final class Input extends NumberInput {
     /** Reads the number of fields in a tag section. */
     public int readTaggedFieldCount() {
         int at = position;
-        if (buffer[at] == 0) {
+        if (getInt8(at) == 0) {
             position = at + 1;
             return 0;
         }
@@ -310,7 +346,7 @@ public final class Input extends NumberInput {
      */
     public int readTag(int previous) {
         int at = position;
-        byte tag = buffer[at];
+        byte tag = getInt8(at);
         if (tag > previous && tag >= 0) {
             // In its order and one byte long.
             position = at + 1;
@@ -357,7 +393,7 @@ public final class Input extends NumberInput {
     /** Reads a tag section of which no field is known, and keeps the fields. */
     public TaggedFields readTaggedFields() {
         int at = position;
-        if (buffer[at] == 0) {
+        if (getInt8(at) == 0) {
             position = at + 1;
             return TaggedFields.EMPTY;
         }
@@ -378,7 +414,7 @@ public final class Input extends NumberInput {
         position += unknownFieldSize(endIndex);
     }
 
-    /** Reads an unknown tagged field up to its end, as a read-only slice that shares the array. */
+    /** Reads an unknown tagged field up to its end, as a read-only slice that shares the input's memory. */
     public ByteBuffer readUntilIndex(int endIndex) {
         return readByteBuffer(unknownFieldSize(endIndex));
     }

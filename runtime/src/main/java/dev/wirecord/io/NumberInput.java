@@ -2,26 +2,45 @@ package dev.wirecord.io;
 
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.type.Uuids;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * A place in a byte array, and the values read there that no length stands before: those of fixed size, one by one or in
+ * A place in a byte array or a buffer, and the values read there that no length stands before: those of fixed size, one by one or in
  * runs, and varints. What has a length is for {@link Input}, which alone is one.
  */
 public abstract sealed class NumberInput permits Input {
 
+    /**
+     * The bytes, or null if they are in {@link #source}. A null check selects between the two, not a subclass: the JIT
+     * checks the array for null anyway, so a program that reads only arrays pays nothing for the alternative.
+     */
     final byte[] buffer;
+
+    /** The direct or read-only buffer that is read in place, or null if the bytes are in {@link #buffer}. */
+    final ByteBuffer source;
+
     final int start;
     final int limit;
     final boolean strict;
     int position;
 
+    // Two constructors, because the JIT does not inline a method while a class in its signature is unresolved.
     NumberInput(byte[] buffer, int start, int limit, boolean strict) {
         this.buffer = buffer;
+        this.source = null;
         this.start = start;
         this.limit = limit;
         this.strict = strict;
         this.position = start;
+    }
+
+    NumberInput(ByteBuffer source, int limit, boolean strict) {
+        this.buffer = null;
+        this.source = source;
+        this.start = 0;
+        this.limit = limit;
+        this.strict = strict;
     }
 
     /** How many bytes have been read. */
@@ -52,64 +71,64 @@ public abstract sealed class NumberInput permits Input {
 
     /** Gets a byte of a run; any but 0 is true. */
     public final boolean getBoolean(int at) {
-        return buffer[at] != 0;
+        return getInt8(at) != 0;
     }
 
     /** Gets one byte of a run. */
     public final byte getInt8(int at) {
-        return buffer[at];
+        return buffer != null ? buffer[at] : source.get(at);
     }
 
     /** Gets two bytes of a run. */
     public final short getInt16(int at) {
-        return BigEndian.getShort(buffer, at);
+        return buffer != null ? BigEndian.getShort(buffer, at) : source.getShort(at);
     }
 
     /** Gets two bytes of a run as 0 to 65535. */
     public final int getUint16(int at) {
-        return BigEndian.getShort(buffer, at) & 0xffff;
+        return getInt16(at) & 0xffff;
     }
 
     /** Gets four bytes of a run. */
     public final int getInt32(int at) {
-        return BigEndian.getInt(buffer, at);
+        return buffer != null ? BigEndian.getInt(buffer, at) : source.getInt(at);
     }
 
     /** Gets four bytes of a run as 0 to 4294967295. */
     public final long getUint32(int at) {
-        return BigEndian.getInt(buffer, at) & 0xffffffffL;
+        return getInt32(at) & 0xffffffffL;
     }
 
     /** Gets eight bytes of a run. */
     public final long getInt64(int at) {
-        return BigEndian.getLong(buffer, at);
+        return buffer != null ? BigEndian.getLong(buffer, at) : source.getLong(at);
     }
 
     /** Gets the eight bytes of a double of a run; the payload of a NaN is kept. */
     public final double getFloat64(int at) {
-        return Double.longBitsToDouble(BigEndian.getLong(buffer, at));
+        return Double.longBitsToDouble(getInt64(at));
     }
 
     /** Gets sixteen bytes of a run; never null. */
     public final UUID getUuid(int at) {
-        long most = BigEndian.getLong(buffer, at);
-        long least = BigEndian.getLong(buffer, at + 8);
+        long most = getInt64(at);
+        long least = getInt64(at + 8);
         return (most | least) == 0 ? Uuids.ZERO : new UUID(most, least);
     }
 
     /** Reads a byte; any but 0 is true. */
     public final boolean readBoolean() {
-        return buffer[take(1)] != 0;
+        return getInt8(take(1)) != 0;
     }
 
     /** Reads one byte. */
     public final byte readInt8() {
-        return buffer[take(1)];
+        return getInt8(take(1));
     }
 
     /** Reads two bytes. */
     public final short readInt16() {
-        return BigEndian.getShort(buffer, take(2));
+        return getInt16(take(2));
     }
 
     /** Reads two bytes as 0 to 65535. */
@@ -119,7 +138,7 @@ public abstract sealed class NumberInput permits Input {
 
     /** Reads four bytes. */
     public final int readInt32() {
-        return BigEndian.getInt(buffer, take(4));
+        return getInt32(take(4));
     }
 
     /** Reads four bytes as 0 to 4294967295. */
@@ -129,7 +148,7 @@ public abstract sealed class NumberInput permits Input {
 
     /** Reads eight bytes. */
     public final long readInt64() {
-        return BigEndian.getLong(buffer, take(8));
+        return getInt64(take(8));
     }
 
     /** Reads the eight bytes of a double; the payload of a NaN is kept. */
@@ -148,14 +167,14 @@ public abstract sealed class NumberInput permits Input {
      * @return the 32 bits; a value above 2147483647 is negative
      */
     public final int readUnsignedVarint() {
-        byte first = buffer[take(1)];
+        byte first = getInt8(take(1));
         return first >= 0 ? first : readLongVarint(first & 0x7f);
     }
 
     private int readLongVarint(int firstBits) {
         int value = firstBits;
         for (int shift = 7; shift < 35; shift += 7) {
-            int next = buffer[take(1)];
+            int next = getInt8(take(1));
             value |= (next & 0x7f) << shift;
             if (next >= 0) {
                 // No other byte can be wrong, and almost none is one of these.
@@ -184,7 +203,7 @@ public abstract sealed class NumberInput permits Input {
     public final long readVarlong() {
         long bits = 0;
         for (int shift = 0; shift < 70; shift += 7) {
-            int next = buffer[take(1)];
+            int next = getInt8(take(1));
             bits |= (long) (next & 0x7f) << shift;
             if (next >= 0) {
                 requireCanonicalLong(next, shift);

@@ -64,7 +64,7 @@ final class Payloads {
             left += views[last].sizeInBytes();
             int start = indexes[last] + bytes();
             if (start < position) {
-                views[last] = Records.of(views[last].buffer().limit(position - start));
+                views[last] = views[last].slice(0, position - start);
                 left -= position - start;
                 break;
             }

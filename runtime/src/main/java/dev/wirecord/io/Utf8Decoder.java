@@ -46,8 +46,9 @@ final class Utf8Decoder {
      * made a part of the caller instead would slow names down.
      */
     static String read(Input in, int length) {
-        int offset = in.takeString(length);
-        byte[] bytes = in.buffer;
+        int index = in.takeString(length);
+        byte[] bytes = in.buffer != null ? in.buffer : in.copyOfRange(index, length);
+        int offset = in.buffer != null ? index : 0;
         if (length >= LONG_TEXT) {
             String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
             // The JDK replaces malformed input with U+FFFD. The loop below tells that from a real U+FFFD.
@@ -80,7 +81,7 @@ final class Utf8Decoder {
                 at += 4;
             }
             if (point == MALFORMED) {
-                return in.malformedString(offset, length);
+                return in.malformedString(index, length);
             }
             count += Character.toChars(point, out, count);
         }

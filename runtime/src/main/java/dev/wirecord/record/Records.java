@@ -83,6 +83,17 @@ public final class Records implements Iterable<RecordBatch> {
         return new Records(bytes, offset, length);
     }
 
+    /**
+     * Returns a view of a part of these bytes, with the same decompression limits. To select whole batches, use {@link
+     * RecordBatch#position} and {@link RecordBatch#sizeInBytes}.
+     *
+     * @throws IndexOutOfBoundsException when the part is not within these bytes
+     */
+    public Records slice(int position, int size) {
+        Objects.checkFromIndexSize(position, size, length);
+        return new Records(array, start + position, size, foreign, limits);
+    }
+
     /** Returns the same batches with {@code newLimits} for the size of each when its records are decompressed. */
     public Records withLimits(DecompressionLimits newLimits) {
         return new Records(array, start, length, foreign, Objects.requireNonNull(newLimits, "newLimits"));
@@ -91,13 +102,13 @@ public final class Records implements Iterable<RecordBatch> {
     /** Returns the bytes as a read-only view with its own position. */
     public ByteBuffer buffer() {
         return array == null
-                ? foreign.duplicate()
+                ? foreign.slice(start, length)
                 : ByteBuffer.wrap(array, start, length).slice().asReadOnlyBuffer();
     }
 
     /** Writes the bytes at index {@code at}, and returns the index after them. */
     public int put(Output out, int at) {
-        return array == null ? out.putPayload(at, foreign) : out.putPayload(at, array, start, length);
+        return array == null ? out.putPayload(at, buffer()) : out.putPayload(at, array, start, length);
     }
 
     /** The size of the batches in bytes, including a partial one. */
@@ -184,7 +195,7 @@ public final class Records implements Iterable<RecordBatch> {
             return new BatchWalk(array, start, length, limits);
         }
         byte[] copy = new byte[length];
-        foreign.get(0, copy);
+        foreign.get(start, copy);
         return new BatchWalk(copy, 0, length, limits);
     }
 
