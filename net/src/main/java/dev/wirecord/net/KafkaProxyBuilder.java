@@ -2,7 +2,6 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -35,7 +34,7 @@ public final class KafkaProxyBuilder {
     private @Nullable SSLContext clusterTls;
     private @Nullable CodecRegistry registry;
     private ConnectionLimits limits =
-            ConnectionLimits.DEFAULT.withMaxRequestBytes(ResponseFactory.LIMITS.maxFrameBytes());
+            ConnectionLimits.DEFAULT.withMaxRequestBytes(Catalog.LIMITS.maxFrameBytes());
 
     KafkaProxyBuilder(List<Endpoint> brokers) {
         this.brokers = brokers;

@@ -11,7 +11,7 @@ import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.clients.ClientVersions;
 import dev.wirecord.net.clients.Programs;
 import dev.wirecord.net.clients.SharePrograms;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.oracle.broker.SharedBroker;
 import java.net.URLClassLoader;
@@ -35,7 +35,7 @@ class ClientsThroughProxyTest {
     private static KafkaBroker broker;
     private static KafkaProxy proxy;
     private static final List<String> DIFFERENT = Collections.synchronizedList(new ArrayList<>());
-    private static final Frames FRAMES = new Frames(CodecRegistry.load(), ReadProfile.KAFKA, ResponseFactory.LIMITS);
+    private static final Frames FRAMES = new Frames(CodecRegistry.load(), ReadProfile.KAFKA, Catalog.LIMITS);
 
     @BeforeAll
     static void start() {

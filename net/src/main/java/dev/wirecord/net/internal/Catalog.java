@@ -3,6 +3,7 @@ package dev.wirecord.net.internal;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.frame.Frames;
+import dev.wirecord.io.ReadLimits;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageType;
 
@@ -10,6 +11,9 @@ import dev.wirecord.schema.MessageType;
 public final class Catalog {
     public static final CodecRegistry REGISTRY = CodecRegistry.of(new KafkaCodecs());
     public static final Frames FRAMES = new Frames(REGISTRY);
+
+    /** Generous, because requests are limited when they are read, and clients choose the size of their responses. */
+    public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
     private Catalog() {}
 

@@ -6,28 +6,25 @@ import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.frame.ResponseHeader;
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
-import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionLimits;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 
 /** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
 public final class ResponseFactory {
-    /** Generous, because requests are limited when they are read, and clients choose the size of their responses. */
-    public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
-
     private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
 
     private final Frames frames;
     private final ErrorResponses errors;
 
     ResponseFactory(CodecRegistry registry) {
-        this.frames = new Frames(registry, ReadProfile.KAFKA, LIMITS);
+        this.frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
         this.errors = new ErrorResponses(registry);
     }
 
@@ -50,17 +47,9 @@ public final class ResponseFactory {
     }
 
     private static Response encode(Frames frames, Request request, ResponseHeader header, Object body) {
-        int version = request.id().apiVersion();
-        // A client that was told that its version is unsupported can only rely on v0 (KIP-511).
-        if (body instanceof ApiVersionsResponse offer && offer.errorCode() == KafkaError.UNSUPPORTED_VERSION.code()) {
-            version = 0;
-            body = new ApiVersionsResponseBuilder()
-                    .errorCode(offer.errorCode())
-                    .apiKeys(offer.apiKeys())
-                    .build();
-        }
+        ResponseFrame<?> frame = VersionLimits.toEncode(header, request.id().apiVersion(), body);
         return new Response.Frame(
-                ByteBuffer.wrap(frames.encodeResponse(request.id().apiKey(), version, header, body)));
+                ByteBuffer.wrap(frames.encodeResponse(request.id().apiKey(), frame.version(), header, frame.body())));
     }
 
     private static ResponseHeader header(Request request) {

@@ -8,6 +8,7 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;

@@ -1,7 +1,9 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Request;
@@ -117,7 +119,7 @@ final class Upstream implements RuleChain.Terminal {
         try {
             client.adoptCurrentThread();
             FrameInput frames = broker.frames();
-            while (frames.next(ResponseFactory.LIMITS)) {
+            while (frames.next(Catalog.LIMITS)) {
                 hasResponded = true;
                 port.awaitNotSilent();
                 if (!readResponse(frames)) {

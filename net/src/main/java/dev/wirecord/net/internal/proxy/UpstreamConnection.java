@@ -2,7 +2,7 @@ package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -111,7 +111,7 @@ final class UpstreamConnection implements AutoCloseable {
     ByteBuffer call(ByteBuffer request, Duration timeout) throws IOException {
         transport().setReadTimeout(timeout);
         transport().write(request);
-        if (!frames().next(ResponseFactory.LIMITS)) {
+        if (!frames().next(Catalog.LIMITS)) {
             throw new EOFException("it closed the connection");
         }
         if (RequestId.peekResponse(frames().head()) != RequestId.peek(request).correlationId()) {

@@ -8,7 +8,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
 import dev.wirecord.schema.MessageSchema;
@@ -139,7 +139,7 @@ class StreamedFetchTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteBuffer copy = ByteBuffer.allocate(frame.length);
         FrameInput in = FrameInput.responses(new ByteArrayInputStream(frame));
-        in.next(ResponseFactory.LIMITS);
+        in.next(Catalog.LIMITS);
         StreamedFrame passing = in.passTo(out, copy);
         if (isDamaged) {
             assertThrows(MalformedMessageException.class, () -> StreamedFetch.pass(RESPONSE, version, passing));

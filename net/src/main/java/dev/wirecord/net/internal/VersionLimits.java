@@ -1,35 +1,39 @@
-package dev.wirecord.net.internal.proxy;
+package dev.wirecord.net.internal;
 
+import dev.wirecord.codec.Api;
+import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.BrokerAddresses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
+import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
-import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Keeps clients from API versions that the proxy would have to decode and cannot. */
-final class VersionLimits {
+/** Keeps clients from API versions that a proxy or a filter would have to decode and cannot. */
+public final class VersionLimits {
     private static final Versions API_VERSIONS =
             Catalog.REGISTRY.codec(ApiVersionsRequest.class).versions();
 
     private VersionLimits() {}
 
     /** Returns whether a request is an ApiVersions request whose response could not be narrowed. */
-    static boolean isTooNew(RequestId id) {
+    public static boolean isTooNew(RequestId id) {
         return id.apiKey() == ApiKeys.API_VERSIONS && id.apiVersion() > API_VERSIONS.highest();
     }
 
     /** Returns the response that makes a client repeat such a request in a known version (KIP-511). */
-    static ApiVersionsResponse unsupportedVersion() {
+    public static ApiVersionsResponse unsupportedVersion() {
         return new ApiVersionsResponseBuilder()
                 .errorCode(KafkaError.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(new ApiVersionsResponse_ApiVersionBuilder()
@@ -40,8 +44,48 @@ final class VersionLimits {
                 .build();
     }
 
+    /** Returns a response as it must be encoded: a client whose version is unsupported can only rely on v0 (KIP-511). */
+    public static ResponseFrame<?> toEncode(ResponseHeader header, int version, Object body) {
+        if (body instanceof ApiVersionsResponse offer && offer.errorCode() == KafkaError.UNSUPPORTED_VERSION.code()) {
+            return new ResponseFrame<>(
+                    header,
+                    0,
+                    new ApiVersionsResponseBuilder()
+                            .errorCode(offer.errorCode())
+                            .apiKeys(offer.apiKeys())
+                            .build());
+        }
+        return new ResponseFrame<>(header, version, body);
+    }
+
+    /** Restricts an offer to the APIs and versions of a registry. */
+    public static ApiVersionsResponse restrict(ApiVersionsResponse offer, CodecRegistry registry) {
+        return ApiVersionsResponseBuilder.from(offer)
+                .apiKeys(offer.apiKeys().stream()
+                        .flatMap(api -> restrict(api, registry).stream())
+                        .toList())
+                .build();
+    }
+
+    private static Optional<ApiVersion> restrict(ApiVersion api, CodecRegistry registry) {
+        Versions known = api.apiKey() == ApiKeys.API_VERSIONS
+                ? API_VERSIONS
+                : registry.api(api.apiKey())
+                        .flatMap(Api::request)
+                        .map(CodecEntry::versions)
+                        .orElse(Versions.NONE);
+        int lowest = Math.max(api.minVersion(), known.lowest());
+        if (lowest > Math.min(api.maxVersion(), known.highest())) {
+            return Optional.empty();
+        }
+        // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
+        return Optional.of(ApiVersionsResponseBuilder.change(lower(api, known.highest()))
+                .minVersion(api.apiKey() == ApiKeys.PRODUCE ? api.minVersion() : (short) lowest)
+                .build());
+    }
+
     /** Lowers the versions of ApiVersions and of the APIs with addresses or rules. Others pass undecoded in any version. */
-    static ApiVersionsResponse narrow(ApiVersionsResponse offer, CodecRegistry registry, Set<Integer> apisWithRules) {
+    public static ApiVersionsResponse narrow(ApiVersionsResponse offer, CodecRegistry registry, Set<Integer> apisWithRules) {
         return ApiVersionsResponseBuilder.from(offer)
                 .apiKeys(offer.apiKeys().stream()
                         .map(api -> lower(api, highest(api.apiKey(), registry, apisWithRules)))
