@@ -9,6 +9,7 @@ module dev.wirecord.net {
 
     exports dev.wirecord.net;
     exports dev.wirecord.net.capture;
+    exports dev.wirecord.net.filter;
     exports dev.wirecord.net.rule;
     exports dev.wirecord.net.sasl;
 }

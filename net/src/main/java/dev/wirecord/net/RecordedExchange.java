@@ -8,8 +8,8 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.ExchangeLog;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -99,7 +99,7 @@ public final class RecordedExchange<Q, R> {
     }
 
     private Frames frames() {
-        return new Frames(registry, ReadProfile.KAFKA, ResponseFactory.LIMITS);
+        return new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
     }
 
     /** The name of the API; its number when the registry does not have it. */

@@ -1,0 +1,29 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.KafkaError;
+import org.jspecify.annotations.Nullable;
+
+/** Carries a result that is no record through the stages of a filter, at whose end it becomes a {@link Response}. */
+final class EarlyResult extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final @Nullable KafkaError error;
+
+    private EarlyResult(String message, @Nullable KafkaError error) {
+        super(message, null, false, false);
+        this.error = error;
+    }
+
+    static EarlyResult rejection(KafkaError error) {
+        return new EarlyResult("the request was rejected with " + error, error);
+    }
+
+    static EarlyResult disconnect() {
+        return new EarlyResult("the connection closed before the response", null);
+    }
+
+    Response toResponse(Request request) {
+        return error == null ? Response.disconnect() : request.error(error);
+    }
+}

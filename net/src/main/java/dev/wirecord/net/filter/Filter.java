@@ -1,0 +1,38 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.codec.KafkaRequest;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Intercepts the requests of every API, and their responses.
+ *
+ * <pre>{@code
+ * Filter readOnly = (request, context, next) -> request.apiKey() == ApiKeys.PRODUCE
+ *         ? context.reject(KafkaError.TOPIC_AUTHORIZATION_FAILED)
+ *         : next.send(request);
+ * }</pre>
+ *
+ * <p>One instance serves all connections, so it must be thread-safe. It should not block: on Netty it runs on an event loop.
+ */
+@FunctionalInterface
+public interface Filter {
+
+    /**
+     * Handles one request. The next request of the connection enters the first filter only after this one has left the last
+     * filter or has its response, so a filter can wait for something asynchronously without reordering requests.
+     *
+     * @param next the later filters, and then the broker
+     * @return the response. If the stage fails or the method throws, the client gets UNKNOWN_SERVER_ERROR
+     */
+    CompletionStage<Response> filter(Request request, FilterContext context, Next next);
+
+    /** Creates a filter for one API. Requests of other APIs pass it without being decoded. */
+    static <Q extends KafkaRequest<R>, R> Filter of(Class<Q> requestType, TypedFilter<Q, R> filter) {
+        return new TypedAdapter<>(requestType, filter);
+    }
+
+    /** Creates a filter for one API whose request record does not name its response. */
+    static <Q, R> Filter of(Class<Q> requestType, Class<R> responseType, TypedFilter<Q, R> filter) {
+        return new TypedAdapter<>(requestType, filter);
+    }
+}

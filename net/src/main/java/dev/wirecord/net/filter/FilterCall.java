@@ -1,0 +1,264 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.ref.Cleaner;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of one request of a client through a {@link FilterConnection}. Its stages never fail. They complete on any
+ * thread, including a timer that all connections share, so their actions must not block. Thread-safe.
+ */
+public final class FilterCall {
+
+    private static final Logger LOG = System.getLogger(FilterCall.class.getName());
+
+    /** Starts its thread only when a call is first abandoned. */
+    private static final class Abandoned {
+        static final Cleaner CLEANER = Cleaner.create();
+    }
+
+    private final FilterConnection connection;
+    private final Next upstream;
+
+    private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
+    private final CompletableFuture<Response> response = new CompletableFuture<>();
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    // Guarded by this. No filter and no action of a stage runs under the monitor.
+    private @Nullable Request request;
+    private @Nullable CompletionStage<Response> pending;
+    private @Nullable Outcome outcome;
+
+    /** The parties that may still read the buffers: the filters, each upstream call, and the thread that creates the response. */
+    private int bufferUsers = 1;
+
+    private boolean filtersUseBuffers = true;
+    private int upstreamCalls;
+    private long spentNanos;
+    private long runningSince = System.nanoTime();
+
+    FilterCall(FilterConnection connection, Next upstream) {
+        this.connection = connection;
+        this.upstream = upstream;
+    }
+
+    /** Completes when the request has been passed upstream or has its response. Only then may the next one be handled. */
+    public CompletionStage<Void> forwarded() {
+        return forwarded;
+    }
+
+    /** Completes with what the client gets. A later call can complete first; the transport writes them in request order. */
+    public CompletionStage<Response> response() {
+        return response;
+    }
+
+    /**
+     * Completes when no filter can read the request's frame or the upstream responses any more. After a timeout or a close,
+     * that is when the filter's stage has completed after all or has been garbage collected.
+     */
+    public CompletionStage<Void> released() {
+        return released;
+    }
+
+    /**
+     * Returns how the call has ended, provided that its response can be written.
+     *
+     * @throws IllegalStateException if the response is not complete
+     */
+    public synchronized Outcome outcome() {
+        if (outcome == null) {
+            throw new IllegalStateException("the call has no response yet");
+        }
+        return outcome;
+    }
+
+    CompletableFuture<Void> forwardedFuture() {
+        return forwarded;
+    }
+
+    /** Ends the call without any filter having seen the request. */
+    void skipFilters(Response result, Outcome how) {
+        end(how, () -> result);
+        releaseFilters();
+    }
+
+    void start(Request first) {
+        synchronized (this) {
+            request = first;
+        }
+        if (!connection.watchdog().add(this)) {
+            skipFilters(Response.disconnect(), Outcome.DISCONNECTED);
+            return;
+        }
+        CompletionStage<Response> stage = new FilterStep(connection, this, 0, false).send(first);
+        var unused = stage.whenComplete((result, error) -> {
+            if (error == null) {
+                end(outcomeOf(result), () -> result);
+            } else {
+                end(Outcome.FAILED, () -> failure(first, FilterStep.unwrap(error)));
+            }
+            releaseFilters();
+        });
+        boolean hasEnded;
+        synchronized (this) {
+            pending = filtersUseBuffers ? stage : null;
+            hasEnded = outcome != null;
+        }
+        if (hasEnded) {
+            abandonFilters();
+        }
+    }
+
+    private static Outcome outcomeOf(Response result) {
+        if (result.hasBody()) {
+            return Outcome.RESPONDED;
+        }
+        return result.isDisconnect() ? Outcome.DISCONNECTED : Outcome.NO_RESPONSE;
+    }
+
+    private Response failure(Request failed, Throwable cause) {
+        LOG.log(Level.WARNING, "Failed to filter " + failed + " from " + connection.remoteAddress(), cause);
+        return failed.error(KafkaError.UNKNOWN_SERVER_ERROR);
+    }
+
+    /** Sends a request that has left the last filter, unless the call has ended. */
+    CompletionStage<Response> sendUpstream(Request outgoing, boolean isOwn) {
+        synchronized (this) {
+            if (outcome != null) {
+                return hasEnded(outgoing);
+            }
+            if (upstreamCalls++ == 0) {
+                spentNanos += System.nanoTime() - runningSince;
+            }
+            bufferUsers++;
+        }
+        CompletableFuture<Response> result = new CompletableFuture<>();
+        var unused = FilterStep.attempt(() -> upstream.send(outgoing)).whenComplete((received, error) -> {
+            synchronized (this) {
+                upstreamCalls--;
+                runningSince = System.nanoTime();
+            }
+            // The filters handle the response in here, on the clock and with the buffers still valid.
+            if (error == null) {
+                result.complete(received);
+            } else {
+                result.completeExceptionally(error);
+            }
+            releaseBuffers();
+        });
+        if (!isOwn) {
+            forwarded.complete(null);
+        }
+        return result;
+    }
+
+    synchronized boolean isOpen() {
+        return outcome == null;
+    }
+
+    static CompletionStage<Response> hasEnded(Request late) {
+        return CompletableFuture.failedFuture(
+                new IllegalStateException("cannot send " + late + ": the client's request has ended"));
+    }
+
+    /** Ends the call if the filters have used up their time, and otherwise returns the least time until that can happen. */
+    long expire(long timeoutNanos) {
+        Request expired;
+        synchronized (this) {
+            if (upstreamCalls > 0 || request == null) {
+                // Not zero, which would make the watchdog spin during a long poll.
+                return Math.max(timeoutNanos - spentNanos, timeoutNanos / 8);
+            }
+            long left = timeoutNanos - spentNanos - (System.nanoTime() - runningSince);
+            if (left > 0) {
+                return left;
+            }
+            // Under the same monitor as the check, so that the request cannot be forwarded in between.
+            if (!claim(Outcome.TIMED_OUT)) {
+                return timeoutNanos;
+            }
+            expired = request;
+        }
+        publish(() -> {
+            LOG.log(
+                    Level.WARNING,
+                    "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
+                            + " from " + connection.remoteAddress());
+            return expired.error(KafkaError.REQUEST_TIMED_OUT);
+        });
+        abandonFilters();
+        return timeoutNanos;
+    }
+
+    void cancel() {
+        end(Outcome.DISCONNECTED, Response::disconnect);
+        abandonFilters();
+    }
+
+    private void end(Outcome how, Supplier<Response> result) {
+        if (claim(how)) {
+            publish(result);
+        }
+    }
+
+    /** Returns true for the one caller that decides the response, which must then {@link #publish} it. */
+    private synchronized boolean claim(Outcome how) {
+        if (outcome != null) {
+            return false;
+        }
+        outcome = how;
+        bufferUsers++;
+        return true;
+    }
+
+    private void publish(Supplier<Response> result) {
+        connection.watchdog().remove(this);
+        try {
+            response.complete(result.get());
+        } catch (RuntimeException | Error e) { // such as a request that cannot be decoded
+            LOG.log(Level.DEBUG, "Cannot create an error response, so the connection is closed", e);
+            response.complete(Response.disconnect());
+        }
+        forwarded.complete(null);
+        releaseBuffers();
+    }
+
+    /** Waits for filters that outlive the call. An unreachable stage can never complete, so nothing is working on it. */
+    private void abandonFilters() {
+        CompletionStage<Response> stage;
+        synchronized (this) {
+            stage = pending;
+            pending = null;
+        }
+        if (stage != null) {
+            Abandoned.CLEANER.register(stage, this::releaseFilters);
+        }
+    }
+
+    private void releaseFilters() {
+        synchronized (this) {
+            if (!filtersUseBuffers) {
+                return;
+            }
+            filtersUseBuffers = false;
+            pending = null;
+        }
+        releaseBuffers();
+    }
+
+    private void releaseBuffers() {
+        synchronized (this) {
+            if (--bufferUsers > 0) {
+                return;
+            }
+        }
+        released.complete(null);
+    }
+}

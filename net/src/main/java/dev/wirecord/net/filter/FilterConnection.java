@@ -1,0 +1,164 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.VersionLimits;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link FilterChain} on the requests of one client. It is for transports, not for filters. Thread-safe. */
+public final class FilterConnection implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(FilterConnection.class.getName());
+
+    private final List<Filter> filters;
+    private final Codecs codecs;
+    private final Watchdog watchdog;
+    private final InetSocketAddress remoteAddress;
+
+    /** One for each filter, because a later filter can rename topics. */
+    private final List<TopicNames> topicNames;
+
+    private final AtomicInteger ownRequests = new AtomicInteger();
+
+    private volatile OptionalInt brokerId = OptionalInt.empty();
+    private volatile @Nullable X509Certificate certificate;
+    private volatile @Nullable String principal;
+
+    private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
+
+    FilterConnection(List<Filter> filters, Codecs codecs, Watchdog watchdog, InetSocketAddress remoteAddress) {
+        this.filters = filters;
+        this.codecs = codecs;
+        this.watchdog = watchdog;
+        this.remoteAddress = remoteAddress;
+        this.topicNames = Stream.generate(TopicNames::new).limit(filters.size()).toList();
+    }
+
+    /** Sets the node id of the broker that this connection leads to. */
+    public void setBrokerId(int id) {
+        brokerId = OptionalInt.of(id);
+    }
+
+    /** Sets the client's TLS certificate, which the transport has verified. */
+    public void setClientCertificate(X509Certificate verified) {
+        certificate = Objects.requireNonNull(verified, "verified");
+    }
+
+    /** Sets the user name of later requests, which the transport has authenticated. */
+    public void setPrincipal(String authenticated) {
+        principal = Objects.requireNonNull(authenticated, "authenticated");
+    }
+
+    /**
+     * Passes a client's request to the first filter, on the calling thread.
+     *
+     * @param frame exactly one frame with its size prefix. Its position does not change. Its bytes are not copied, and must
+     *     stay valid until the call is {@linkplain FilterCall#released released} and its response has been written
+     * @param upstream gets what leaves the last filter, including the filters' own requests, so possibly several. It must
+     *     complete every stage, at the latest when the connection closes
+     * @throws IllegalStateException if the previous call is not {@linkplain FilterCall#forwarded forwarded} yet
+     * @throws IllegalArgumentException if the buffer is not exactly one frame
+     */
+    public FilterCall handle(ByteBuffer frame, Next upstream) {
+        FrameParts parts = FrameParts.of(frame);
+        FilterCall call = new FilterCall(this, Objects.requireNonNull(upstream, "upstream"));
+        synchronized (this) {
+            if (!previousForwarded.isDone()) {
+                throw new IllegalStateException(
+                        "the previous request is still in the filters; wait for FilterCall.forwarded() first");
+            }
+            previousForwarded = call.forwardedFuture();
+        }
+        try {
+            admit(parts, call);
+        } catch (KafkaCodecException e) {
+            // Not the exception's message, which quotes bytes that may be secret.
+            disconnect(call, "a request has a malformed header");
+        }
+        return call;
+    }
+
+    private void admit(FrameParts frame, FilterCall call) {
+        Exchange exchange = Request.exchange(frame.whole());
+        if (VersionLimits.isTooNew(exchange.id())) {
+            RequestHeader header =
+                    new RequestHeader(ApiKeys.API_VERSIONS, 0, exchange.id().correlationId(), null);
+            Request request = new Request(Codecs.CATALOG, header, frame, true);
+            call.skipFilters(request.respond(VersionLimits.unsupportedVersion()), Outcome.RESPONDED);
+        } else if (exchange.isToken()) {
+            disconnect(call, "filters cannot inspect a frame without a request header, such as a raw SASL token");
+        } else if (!codecs.knows(exchange.id())) {
+            disconnect(
+                    call,
+                    "filters cannot inspect the unknown API key "
+                            + exchange.id().apiKey() + " in version "
+                            + exchange.id().apiVersion());
+        } else {
+            RequestHeader header = codecs.frames().decodeRequestHeader(frame.whole());
+            call.start(new Request(codecs, header, frame, exchange.expectsResponse()));
+        }
+    }
+
+    private void disconnect(FilterCall call, String reason) {
+        LOG.log(Level.INFO, "Closing the connection from " + remoteAddress + ": " + reason);
+        call.skipFilters(Response.disconnect(), Outcome.FAILED);
+    }
+
+    /** Ends all unfinished and later calls with {@link Response#disconnect()}. They forward nothing more. */
+    @Override
+    public void close() {
+        watchdog.close().forEach(FilterCall::cancel);
+    }
+
+    List<Filter> filters() {
+        return filters;
+    }
+
+    Codecs codecs() {
+        return codecs;
+    }
+
+    Watchdog watchdog() {
+        return watchdog;
+    }
+
+    TopicNames topicNames(int filter) {
+        return topicNames.get(filter);
+    }
+
+    /** Returns a negative correlation id, because clients count upwards from 0. */
+    int nextCorrelationId() {
+        return ~(ownRequests.getAndIncrement() & Integer.MAX_VALUE);
+    }
+
+    InetSocketAddress remoteAddress() {
+        return remoteAddress;
+    }
+
+    OptionalInt brokerId() {
+        return brokerId;
+    }
+
+    Optional<X509Certificate> certificate() {
+        return Optional.ofNullable(certificate);
+    }
+
+    Optional<String> principal() {
+        return Optional.ofNullable(principal);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.ErrorResponses;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.rule.RequestContext;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The connection of a request, and what a filter can do besides forwarding the request. Thread-safe. Requests can be sent only
+ * until the client's request has its response. Only Wirecord implements this interface.
+ */
+public interface FilterContext extends RequestContext {
+
+    /**
+     * Rejects the whole request. Return the stage from the filter, general or typed: earlier filters and the client then get
+     * the {@linkplain ErrorResponses error response}. The connection closes if no response can carry the error.
+     *
+     * @throws IllegalArgumentException if the error is NONE
+     */
+    <R> CompletionStage<R> reject(KafkaError error);
+
+    /**
+     * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The
+     * client never sees the response. A broker closes the connection if it does not support the version.
+     */
+    <R> CompletionStage<R> send(KafkaRequest<R> request, int version);
+
+    /** Sends a request whose record does not name its response, as {@link #send(KafkaRequest, int)} does. */
+    <R> CompletionStage<R> send(Object request, Class<R> responseType, int version);
+
+    /**
+     * Resolves topic ids to the names that this filter would see. Ids that are new to the connection cost one Metadata v12
+     * request through the later filters, which brokers support since Kafka 3.1.
+     *
+     * @return the names by id, without the ids that the broker does not know
+     */
+    CompletionStage<Map<UUID, String>> topicNames(Collection<UUID> topicIds);
+}

@@ -1,0 +1,77 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.internal.VersionLimits;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Passes requests to one filter of a chain, or upstream after the last.
+ *
+ * @param isOwn whether the requests are a filter's own, which do not let the client's next request start
+ */
+record FilterStep(FilterConnection connection, FilterCall call, int index, boolean isOwn) implements Next {
+
+    @Override
+    public CompletionStage<Response> send(Request request) {
+        Objects.requireNonNull(request, "request");
+        CompletionStage<Response> response =
+                index < connection.filters().size() ? filter(request) : sendUpstream(request);
+        return response.handle((result, error) -> error == null
+                ? Objects.requireNonNull(result, "a stage completed with null instead of a Response")
+                        .forRequest(request)
+                : recover(request, unwrap(error)));
+    }
+
+    private CompletionStage<Response> filter(Request request) {
+        if (!call.isOpen()) {
+            return FilterCall.hasEnded(request);
+        }
+        return attempt(() -> connection
+                .filters()
+                .get(index)
+                .filter(request, new StepContext(this, request), new FilterStep(connection, call, index + 1, isOwn)));
+    }
+
+    private CompletionStage<Response> sendUpstream(Request request) {
+        CompletionStage<Response> response = call.sendUpstream(request, isOwn);
+        return request.apiKey() == ApiKeys.API_VERSIONS
+                ? response.thenApply(offer -> restrict(request, offer))
+                : response;
+    }
+
+    /** Keeps clients from sending what the chain would have to reject. */
+    private Response restrict(Request request, Response offer) {
+        if (!offer.hasBody()) {
+            return offer;
+        }
+        Request plain = request.with(Codecs.CATALOG);
+        ApiVersionsResponse offered = (ApiVersionsResponse) offer.with(plain).body();
+        return plain.respond(VersionLimits.restrict(offered, connection.codecs().registry()))
+                .with(request);
+    }
+
+    private static Response recover(Request request, Throwable cause) {
+        if (cause instanceof EarlyResult early) {
+            return early.toResponse(request);
+        }
+        throw new CompletionException(cause);
+    }
+
+    /** Calls user code, and turns whatever it throws into a failed stage. */
+    static CompletionStage<Response> attempt(Supplier<CompletionStage<Response>> code) {
+        try {
+            return Objects.requireNonNull(code.get(), "a filter returned null instead of a CompletionStage");
+        } catch (Throwable e) { // failed assertions and Kotlin's checked exceptions too
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    static Throwable unwrap(Throwable error) {
+        return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    }
+}

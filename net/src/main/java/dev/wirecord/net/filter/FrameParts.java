@@ -1,0 +1,63 @@
+package dev.wirecord.net.filter;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A frame as one or more buffers: a changed frame keeps its records where they are. Thread-safe. */
+final class FrameParts {
+
+    private final ByteBuffer[] parts;
+    private volatile @Nullable ByteBuffer joined;
+
+    /** Takes buffers whose positions nothing else changes. */
+    FrameParts(ByteBuffer... parts) {
+        this.parts = parts;
+    }
+
+    /** Wraps a transport's frame, and rejects one that could hide a second frame from the filters. */
+    static FrameParts of(ByteBuffer frame) {
+        ByteBuffer view = frame.slice();
+        if (view.remaining() < Integer.BYTES || view.getInt(0) != view.remaining() - Integer.BYTES) {
+            throw new IllegalArgumentException(
+                    "frame must be exactly one frame with its size prefix, but had " + view.remaining() + " bytes");
+        }
+        return new FrameParts(view);
+    }
+
+    ByteBuffer[] buffers() {
+        ByteBuffer[] views = new ByteBuffer[parts.length];
+        for (int i = 0; i < views.length; i++) {
+            views[i] = parts[i].duplicate();
+        }
+        return views;
+    }
+
+    /** Returns the first buffer, which ends before the first records at the earliest. */
+    ByteBuffer head() {
+        return parts[0].duplicate();
+    }
+
+    int size() {
+        int size = 0;
+        for (ByteBuffer part : parts) {
+            size += part.remaining();
+        }
+        return size;
+    }
+
+    /** Returns the frame as one buffer. Several parts are copied, once. */
+    ByteBuffer whole() {
+        if (parts.length == 1) {
+            return head();
+        }
+        ByteBuffer copy = joined;
+        if (copy == null) {
+            copy = ByteBuffer.allocate(size());
+            for (ByteBuffer part : parts) {
+                copy.put(part.duplicate());
+            }
+            joined = copy.flip();
+        }
+        return copy.duplicate();
+    }
+}

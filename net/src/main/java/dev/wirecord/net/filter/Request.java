@@ -1,0 +1,148 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.frame.ResponseHeader;
+import java.nio.ByteBuffer;
+
+/**
+ * A request on its way through the filters. It is decoded only on demand. Immutable and thread-safe.
+ *
+ * <p>Its frame, and the records and bytes in its {@link #body()}, can be views of a pooled network buffer. They are valid until
+ * the stage that the filter returns has completed; {@link dev.wirecord.frame.Frames#copy} makes a copy that can be kept.
+ */
+public final class Request {
+
+    private final Codecs codecs;
+    private final RequestId id;
+    private final RequestHeader header;
+    private final FrameParts frame;
+    private final boolean expectsResponse;
+
+    Request(Codecs codecs, RequestHeader header, FrameParts frame, boolean expectsResponse) {
+        this.codecs = codecs;
+        this.id = new RequestId(header.requestApiKey(), header.requestApiVersion(), header.correlationId());
+        this.header = header;
+        this.frame = frame;
+        this.expectsResponse = expectsResponse;
+    }
+
+    static Request encode(Codecs codecs, RequestHeader header, Object body) {
+        FrameParts frame = new FrameParts(codecs.frames().gatherRequest(header, body));
+        return new Request(codecs, header, frame, exchange(frame.head()).expectsResponse());
+    }
+
+    /** Reads the start of a frame, without reference to the connection's other frames. */
+    static Exchange exchange(ByteBuffer frame) {
+        return new Conversation().request(frame);
+    }
+
+    /** Returns the API key; {@link ApiKeys} has those of Kafka. */
+    public int apiKey() {
+        return id.apiKey();
+    }
+
+    /** Returns the API version of the request and its response. */
+    public int apiVersion() {
+        return id.apiVersion();
+    }
+
+    /** Returns the correlation id, which the response repeats. */
+    public int correlationId() {
+        return id.correlationId();
+    }
+
+    /** Returns false for Produce with {@code acks=0}. */
+    public boolean expectsResponse() {
+        return expectsResponse;
+    }
+
+    /**
+     * Decodes the request record, anew on each call.
+     *
+     * @throws KafkaCodecException if the request is malformed
+     */
+    public Object body() {
+        // An exchange keeps secrets out of the error message.
+        return exchange(frame.whole()).request(codecs.frames()).body();
+    }
+
+    /**
+     * Returns this request with another record, encoded in the same version. Long records and bytes are not copied.
+     *
+     * @throws IllegalArgumentException if the record is not the request of this API
+     * @throws KafkaCodecException if the version cannot carry the record's values
+     */
+    public Request withBody(Object body) {
+        return encode(codecs, header, body);
+    }
+
+    /**
+     * Creates a response to this request.
+     *
+     * @throws IllegalArgumentException if the record is not the response of this API
+     * @throws KafkaCodecException if the version cannot carry the record's values
+     */
+    public Response respond(Object body) {
+        return Response.encode(this, new ResponseHeader(correlationId()), body);
+    }
+
+    /** Returns the frame with its size prefix, for a gathering write. Each call returns new views of the same bytes. */
+    public ByteBuffer[] buffers() {
+        return frame.buffers();
+    }
+
+    /**
+     * Wraps a broker's response to this request, without copying or decoding it.
+     *
+     * @param responseFrame exactly one frame with its size prefix; its position does not change
+     * @throws IllegalArgumentException if it is not one frame, or has another correlation id
+     * @throws KafkaCodecException if the frame is too short for a response
+     */
+    public Response responseFrom(ByteBuffer responseFrame) {
+        FrameParts parts = FrameParts.of(responseFrame);
+        int found = RequestId.peekResponse(responseFrame);
+        if (found != correlationId()) {
+            throw new IllegalArgumentException(
+                    "the response's correlation id must be " + correlationId() + ", but was " + found);
+        }
+        return Response.of(this, parts);
+    }
+
+    /** Creates an error response, or closes the connection if no response can carry the error. */
+    Response error(KafkaError error) {
+        return codecs.errors()
+                .create(body(), apiVersion(), error)
+                .map(this::respond)
+                .orElse(Response.disconnect());
+    }
+
+    /** Returns this request as decoded with other codecs. */
+    Request with(Codecs other) {
+        return new Request(other, header, frame, expectsResponse);
+    }
+
+    Codecs codecs() {
+        return codecs;
+    }
+
+    RequestId id() {
+        return id;
+    }
+
+    RequestHeader header() {
+        return header;
+    }
+
+    /** Returns API name, version and correlation id, but nothing that may be secret. */
+    @Override
+    public String toString() {
+        return codecs.registry().request(apiKey()).name() + " v" + apiVersion() + " (correlation id " + correlationId()
+                + ")";
+    }
+}

@@ -1,0 +1,31 @@
+package dev.wirecord.net.filter;
+
+import java.time.Duration;
+
+/**
+ * The measurements of one finished request of a client.
+ *
+ * @param apiKey the API key; -1 for a raw SASL token
+ * @param apiVersion the API version; -1 for a raw SASL token
+ * @param requestBytes the size of the client's frame, with its size prefix
+ * @param responseBytes the size of the frame that was written to the client, with its size prefix; 0 if there was none
+ * @param latency the time from reading the request until its response was written, or until it ended without one
+ * @param outcome how the request ended
+ */
+public record RequestMetrics(
+        int apiKey, int apiVersion, int requestBytes, int responseBytes, Duration latency, Outcome outcome) {
+
+    /** How a request ended. */
+    public enum Outcome {
+        /** The client got a response. Error codes inside it are not inspected. */
+        RESPONDED,
+        /** The request was handled and expects no response: Produce with {@code acks=0}. */
+        NO_RESPONSE,
+        /** A filter or handler failed, or the request could not be decoded. The client got an error or was disconnected. */
+        FAILED,
+        /** The filters exceeded their timeout. The client got REQUEST_TIMED_OUT or was disconnected. */
+        TIMED_OUT,
+        /** The connection closed instead of a response. */
+        DISCONNECTED
+    }
+}

@@ -1,0 +1,139 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.BrokerAddress;
+import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.net.internal.VersionLimits;
+import java.nio.ByteBuffer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a request: a frame, {@linkplain #none() nothing}, or {@linkplain #disconnect() the end of the connection}. A
+ * frame is decoded only on demand, and its bytes are valid as long as those of its {@link Request}. Immutable and thread-safe.
+ */
+public final class Response {
+
+    private record Content(Request request, FrameParts frame) {}
+
+    private static final Response NONE = new Response(null);
+    private static final Response DISCONNECT = new Response(null);
+
+    private final @Nullable Content content;
+
+    private Response(@Nullable Content content) {
+        this.content = content;
+    }
+
+    static Response of(Request request, FrameParts frame) {
+        return new Response(new Content(request, frame));
+    }
+
+    static Response encode(Request request, ResponseHeader header, Object body) {
+        ResponseFrame<?> frame = VersionLimits.toEncode(header, request.apiVersion(), body);
+        ByteBuffer[] parts =
+                request.codecs().frames().gatherResponse(request.apiKey(), frame.version(), header, frame.body());
+        return of(request, new FrameParts(parts));
+    }
+
+    /** Returns the result of a request that {@linkplain Request#expectsResponse expects no response}. */
+    public static Response none() {
+        return NONE;
+    }
+
+    /** Returns the result that closes the connection, after the responses to earlier requests. */
+    public static Response disconnect() {
+        return DISCONNECT;
+    }
+
+    /** Returns false for {@link #none()} and {@link #disconnect()}. */
+    public boolean hasBody() {
+        return content != null;
+    }
+
+    /** Returns whether this is {@link #disconnect()}. */
+    @SuppressWarnings("ReferenceEquality") // there is one instance
+    public boolean isDisconnect() {
+        return this == DISCONNECT;
+    }
+
+    /**
+     * Decodes the response record, anew on each call.
+     *
+     * @throws IllegalStateException unless the response {@linkplain #hasBody has a body}
+     * @throws KafkaCodecException if the response is malformed
+     */
+    public Object body() {
+        return decode().body();
+    }
+
+    ResponseFrame<?> decode() {
+        Content present = content();
+        Request request = present.request();
+        return request.codecs().frames().decodeResponse(present.frame().whole(), request.apiKey(), request.apiVersion());
+    }
+
+    /**
+     * Returns this response with its broker addresses replaced, which keeps clients behind a gateway.
+     *
+     * @throws KafkaCodecException if the response is malformed
+     */
+    public Response withBrokerAddresses(UnaryOperator<BrokerAddress> replacement) {
+        if (content == null || !BrokerAddresses.areIn(content.request().apiKey())) {
+            return this;
+        }
+        Request request = content.request();
+        ByteBuffer replaced = new BrokerAddresses(request.codecs().registry(), replacement)
+                .replace(Request.exchange(request.buffers()[0]), content.frame().whole());
+        return of(request, new FrameParts(replaced));
+    }
+
+    /**
+     * Returns the frame with its size prefix, for a gathering write; no buffer unless the response {@linkplain #hasBody has a
+     * body}. Each call returns new views of the same bytes.
+     */
+    public ByteBuffer[] buffers() {
+        return content == null ? new ByteBuffer[0] : content.frame().buffers();
+    }
+
+    /**
+     * Checks that this response can be sent for a request, and returns what the request's sender gets.
+     *
+     * @throws IllegalStateException if the client would wait forever, or read the response to another request
+     */
+    Response forRequest(Request request) {
+        if (isDisconnect()) {
+            return this;
+        }
+        if (!request.expectsResponse()) {
+            return NONE;
+        }
+        if (content == null || !content.request().id().equals(request.id())) {
+            throw new IllegalStateException("expected the response to " + request + ", but got " + this
+                    + "; Request.respond creates one from a record");
+        }
+        return this;
+    }
+
+    /** Returns this response as decoded with another request's codecs. */
+    Response with(Request request) {
+        return content == null ? this : of(request, content.frame());
+    }
+
+    private Content content() {
+        if (content == null) {
+            throw new IllegalStateException("there is no body in " + this + "; check hasBody() first");
+        }
+        return content;
+    }
+
+    @Override
+    public String toString() {
+        if (content == null) {
+            return isDisconnect() ? "Response.disconnect()" : "Response.none()";
+        }
+        return "the response to " + content.request();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.frame.RequestHeader;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The context that one filter gets with one request. */
+final class StepContext implements FilterContext {
+
+    private final FilterStep step;
+    private final FilterConnection connection;
+    private final RequestHeader header;
+
+    /** Read once, because re-authentication can follow while the request is in flight. */
+    private final Optional<String> principal;
+
+    StepContext(FilterStep step, Request request) {
+        this.step = step;
+        this.connection = step.connection();
+        this.header = request.header();
+        this.principal = connection.principal();
+    }
+
+    @Override
+    public int apiVersion() {
+        return header.requestApiVersion();
+    }
+
+    @Override
+    public String clientId() {
+        return Objects.requireNonNullElse(header.clientId(), "");
+    }
+
+    @Override
+    public InetSocketAddress remoteAddress() {
+        return connection.remoteAddress();
+    }
+
+    @Override
+    public OptionalInt brokerId() {
+        return connection.brokerId();
+    }
+
+    @Override
+    public Optional<String> principal() {
+        return principal;
+    }
+
+    @Override
+    public Optional<X509Certificate> clientCertificate() {
+        return connection.certificate();
+    }
+
+    @Override
+    public <R> CompletionStage<R> reject(KafkaError error) {
+        if (Objects.requireNonNull(error, "error") == KafkaError.NONE) {
+            throw new IllegalArgumentException("error must not be NONE");
+        }
+        return CompletableFuture.failedFuture(EarlyResult.rejection(error));
+    }
+
+    @Override
+    public <R> CompletionStage<R> send(KafkaRequest<R> request, int version) {
+        return send(connection.codecs(), request, version);
+    }
+
+    @Override
+    public <R> CompletionStage<R> send(Object request, Class<R> responseType, int version) {
+        return send(connection.codecs(), request, version).thenApply(responseType::cast);
+    }
+
+    @Override
+    public CompletionStage<Map<UUID, String>> topicNames(Collection<UUID> topicIds) {
+        return connection
+                .topicNames(step.index())
+                .resolve(topicIds, request -> send(Codecs.CATALOG, request, TopicNames.METADATA_VERSION));
+    }
+
+    /** Sends a record of the given codecs. Later filters get it with the chain's, which differ for a fork of Kafka. */
+    private <R> CompletionStage<R> send(Codecs codecs, Object body, int version) {
+        MessageCodec<?> codec = codecs.registry().codec(body.getClass());
+        RequestHeader own =
+                new RequestHeader(codec.apiKey(), version, connection.nextCorrelationId(), header.clientId());
+        Request request = Request.encode(codecs, own, body);
+        return new FilterStep(connection, step.call(), step.index() + 1, true)
+                .send(request.with(connection.codecs()))
+                .thenApply(response -> TypedAdapter.bodyOf(request, response.with(request)));
+    }
+}

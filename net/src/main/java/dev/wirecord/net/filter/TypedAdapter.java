@@ -1,0 +1,86 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.VersionedCodec;
+import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.schema.MessageType;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Runs a {@link TypedFilter} for the requests of its API. */
+final class TypedAdapter<Q, R> implements Filter {
+
+    private record Decoded(Response response, ResponseFrame<?> frame) {}
+
+    private final Class<Q> type;
+    private final TypedFilter<Q, R> filter;
+
+    TypedAdapter(Class<Q> type, TypedFilter<Q, R> filter) {
+        this.type = Objects.requireNonNull(type, "requestType");
+        this.filter = Objects.requireNonNull(filter, "filter");
+    }
+
+    /** Finds the API, and throws if the registry has another record for it: its requests would bypass the filter. */
+    int apiKey(CodecRegistry registry) {
+        MessageCodec<Q> codec = registry.codec(type);
+        if (codec.type() != MessageType.REQUEST) {
+            throw new IllegalArgumentException("requestType must be a request, but was " + type.getName());
+        }
+        return codec.apiKey();
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance is unchanged, without comparing its records
+    public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
+        if (request.apiKey() != apiKey(request.codecs().registry())) {
+            return next.send(request);
+        }
+        Q body = type.cast(request.body());
+        AtomicReference<Decoded> received = new AtomicReference<>();
+        CompletionStage<R> result = filter.filter(body, context, changed -> {
+            Request forwarded = changed == body ? request : request.withBody(changed);
+            return next.send(forwarded).thenApply(response -> {
+                if (!response.hasBody()) {
+                    return bodyOf(forwarded, response);
+                }
+                ResponseFrame<?> frame = response.decode();
+                received.set(new Decoded(response, frame));
+                return cast(frame.body());
+            });
+        });
+        return Objects.requireNonNull(result, "a filter returned null instead of a CompletionStage")
+                .thenApply(response -> {
+                    Decoded decoded = received.get();
+                    if (!request.expectsResponse()) {
+                        return Response.none();
+                    }
+                    if (decoded == null) {
+                        return request.respond(response);
+                    }
+                    return response == decoded.frame().body()
+                            ? decoded.response()
+                            : Response.encode(request, decoded.frame().header(), response);
+                });
+    }
+
+    /** Returns the record that typed code gets for a response: an empty one for acks=0, so that it needs no null check. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the request's type names it
+    static <R> R bodyOf(Request request, Response response) {
+        if (response.isDisconnect()) {
+            throw EarlyResult.disconnect();
+        }
+        if (response.hasBody()) {
+            return cast(response.body());
+        }
+        VersionedCodec<?> codec = request.codecs().registry().response(request.apiKey(), request.apiVersion());
+        return cast(codec.decode(SmallestMessage.body(codec.codec().schema(), request.apiVersion())));
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the registry pairs requests with their responses
+    private static <R> R cast(Object body) {
+        return (R) body;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.wirecord.net.filter;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Intercepts the requests and responses of one API as records; {@link Filter#of} turns it into a filter.
+ *
+ * <pre>{@code
+ * Filter.of(MetadataRequest.class, (request, context, next) ->
+ *         next.apply(MetadataRequestBuilder.from(request).allowAutoTopicCreation(false).build()));
+ * }</pre>
+ *
+ * @param <Q> the request record
+ * @param <R> the response record
+ */
+@FunctionalInterface
+public interface TypedFilter<Q, R> {
+
+    /**
+     * Handles one request, as {@link Filter#filter} does. A record that is passed on as the same instance keeps its bytes.
+     *
+     * @param next forwards a request and returns its response. For Produce with {@code acks=0} that is a response without
+     *     topics, and the client gets none
+     */
+    CompletionStage<R> filter(Q request, FilterContext context, Function<Q, CompletionStage<R>> next);
+}
