@@ -54,27 +54,18 @@ class ArchitectureTest {
     }
 
     /** Which packages a package may import; the only circles are in released API. */
-    private static final Map<String, Set<String>> ARROWS = Map.of(
-            "codec",
-            Set.of("error", "io", "schema", "walk"),
-            "compression",
-            Set.of("error", "io"),
-            "conversation",
-            Set.of("codec", "error", "explain", "frame", "io", "record", "schema"),
-            "explain",
-            Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk"),
-            "frame",
-            Set.of("codec", "error", "io", "schema", "type"),
-            "io",
-            Set.of("error", "record", "type"),
-            "record",
-            Set.of("compression", "error", "io"),
-            "schema",
-            Set.of("error", "type"),
-            "type",
-            Set.of("error", "io"),
-            "walk",
-            Set.of("error", "io", "schema"));
+    private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
+            Map.entry("codec", Set.of("error", "io", "schema", "walk")),
+            Map.entry("compression", Set.of("error", "io")),
+            Map.entry("conversation", Set.of("codec", "error", "explain", "frame", "io", "plan", "record", "schema")),
+            Map.entry("explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk")),
+            Map.entry("frame", Set.of("codec", "error", "io", "schema", "type")),
+            Map.entry("io", Set.of("error", "record", "type")),
+            Map.entry("plan", Set.of("codec", "error", "frame", "io", "schema")),
+            Map.entry("record", Set.of("compression", "error", "io")),
+            Map.entry("schema", Set.of("error", "type")),
+            Map.entry("type", Set.of("error", "io")),
+            Map.entry("walk", Set.of("error", "io", "schema")));
 
     @Test
     void packagesImportWhatTheyMay() throws IOException {

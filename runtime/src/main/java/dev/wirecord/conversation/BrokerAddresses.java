@@ -2,21 +2,15 @@ package dev.wirecord.conversation;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.MessageType;
-import dev.wirecord.schema.StructSchema;
+import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Puts other addresses in the place of those in a broker's answers. Clients connect to every broker that an answer names,
- * so without this they leave a proxy or gateway after their first question.
+ * Replaces the broker addresses in responses. Clients connect to every broker that a response names, so without this
+ * they bypass a proxy or gateway after their first request.
  *
  * <pre>{@code
  * BrokerAddresses addresses =
@@ -25,7 +19,7 @@ import java.util.function.UnaryOperator;
  * conversation.answer(exchange, addresses.replace(exchange, answer)).forEach(this::send);
  * }</pre>
  *
- * <p>Safe for use by many threads, if the replacement is.
+ * <p>Thread-safe if the replacement is. Instances are cheap to create.
  */
 public final class BrokerAddresses {
 
@@ -44,12 +38,6 @@ public final class BrokerAddresses {
             ApiKeys.SHARE_FETCH,
             ApiKeys.SHARE_ACKNOWLEDGE,
             ApiKeys.UPDATE_RAFT_VOTER);
-
-    private static final String HOST = "Host";
-    private static final String PORT = "Port";
-
-    /** What the id of a broker is called beside its address. */
-    private static final List<String> IDS = List.of("NodeId", "BrokerId", "LeaderId");
 
     private final CodecRegistry registry;
     private final UnaryOperator<BrokerAddress> replacement;
@@ -72,73 +60,31 @@ public final class BrokerAddresses {
     }
 
     /**
-     * Replaces the addresses in an answer.
-     *
-     * @param exchange the request that it answers
-     * @param answer the broker's frame with its size prefix
-     * @return the frame for the client; the given one if nothing in it changes
-     * @throws KafkaCodecException when the registry does not know the API and version, or the answer is damaged
+     * Replaces the addresses in the response of an exchange, as {@link #replace(RequestId, ByteBuffer)} does. A raw SASL
+     * token is returned unchanged.
      */
     public ByteBuffer replace(Exchange exchange, ByteBuffer answer) {
-        if (exchange.isToken() || !areIn(exchange.id().apiKey())) {
-            return answer;
-        }
-        ByteBuffer frame = answer.slice();
-        FrameBody read = FrameBody.read(registry, MessageType.RESPONSE, exchange.id(), frame);
-        Replacing replacing = new Replacing(replacement);
-        FieldValues replaced = replacing.struct(read.message().body(), read.values());
-        return replacing.isChanged ? read.with(replaced, exchange.id().apiVersion(), frame) : answer;
+        return exchange.isToken() ? answer : replace(exchange.id(), answer);
     }
 
-    /** Copies values with other addresses, and notes whether there was any. */
-    private static final class Replacing {
-
-        private final UnaryOperator<BrokerAddress> replacement;
-        private boolean isChanged;
-
-        Replacing(UnaryOperator<BrokerAddress> replacement) {
-            this.replacement = replacement;
+    /**
+     * Replaces the addresses in a response. The frame is read in place, and only as far as addresses can occur.
+     *
+     * @param id the request that the response belongs to
+     * @param response the broker's frame with its size prefix; its position does not change
+     * @return the frame for the client; the given one if nothing in it changes
+     * @throws KafkaCodecException if the registry does not know the API and version, or the part that is read is
+     *     malformed
+     */
+    public ByteBuffer replace(RequestId id, ByteBuffer response) {
+        if (!areIn(id.apiKey())) {
+            return response;
         }
-
-        FieldValues struct(StructSchema struct, FieldValues values) {
-            Map<String, Object> fields = new LinkedHashMap<>(values.fields());
-            if (values.get(HOST) instanceof String host && values.get(PORT) instanceof Integer port) {
-                address(fields, new BrokerAddress(id(values), host, port));
-            }
-            for (FieldSchema field : struct.fields()) {
-                StructSchema parts = field.struct();
-                if (parts != null) {
-                    fields.computeIfPresent(field.name(), (name, value) -> parts(parts, value));
-                }
-            }
-            return new FieldValues(fields, values.unknownTags());
-        }
-
-        private Object parts(StructSchema parts, Object value) {
-            return value instanceof List<?> elements
-                    ? elements.stream()
-                            .map(each -> struct(parts, (FieldValues) each))
-                            .toList()
-                    : struct(parts, (FieldValues) value);
-        }
-
-        private void address(Map<String, Object> fields, BrokerAddress own) {
-            boolean isNobody = own.host().isEmpty() || own.port() <= 0;
-            BrokerAddress other = isNobody ? own : replacement.apply(own);
-            if (!other.equals(own)) {
-                isChanged = true;
-                fields.put(HOST, other.host());
-                fields.put(PORT, other.port());
-            }
-        }
-
-        private static int id(FieldValues values) {
-            return IDS.stream()
-                    .map(values::get)
-                    .filter(Integer.class::isInstance)
-                    .map(Integer.class::cast)
-                    .findFirst()
-                    .orElse(-1);
+        MessagePlan plan = MessagePlan.of(registry.response(id.apiKey()), id.apiVersion());
+        try {
+            return AddressWalk.replace(plan, response, replacement);
+        } catch (KafkaCodecException e) {
+            throw e.in(plan.schema().name(), plan.version());
         }
     }
 }

@@ -1,0 +1,128 @@
+package dev.wirecord.plan;
+
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import org.jspecify.annotations.Nullable;
+
+/** The encoding of one field in one version. A value is the field itself or, in an array, one element. */
+public final class FieldPlan {
+
+    /** The index of a field that is in the tag section. */
+    static final int TAGGED = -1;
+
+    final FieldSchema schema;
+
+    /** The index among the positional fields of the struct, or {@link #TAGGED}. */
+    final int index;
+
+    final boolean isArray;
+    final boolean isCompact;
+
+    /** The size of each value, or -1 if it varies. */
+    final int valueSize;
+
+    final @Nullable StructPlan struct;
+
+    private final boolean isString;
+    private final boolean isNullable;
+    private final String path;
+
+    FieldPlan(MessageSchema message, int version, FieldSchema schema, int index, boolean isCompact, String parentPath) {
+        FieldType value = schema.type() instanceof ArrayType array ? array.element() : schema.type();
+        String name = schema.name();
+        this.schema = schema;
+        this.index = index;
+        this.isArray = schema.type() instanceof ArrayType;
+        this.isCompact = isCompact;
+        this.isString = value == ScalarType.STRING;
+        this.isNullable = schema.isNullable(version);
+        this.path = parentPath + (name.isEmpty() ? "" : Character.toLowerCase(name.charAt(0)) + name.substring(1));
+        this.struct =
+                value instanceof StructSchema nested ? new StructPlan(message, version, nested, path + ".") : null;
+        this.valueSize = value instanceof ScalarType scalar && scalar.isFixedSize() ? scalar.size() : -1;
+    }
+
+    public FieldSchema schema() {
+        return schema;
+    }
+
+    /** Returns the path for error messages, such as {@code topics.partitions.records}. */
+    public String path() {
+        return path;
+    }
+
+    /** Skips the whole field. */
+    public void skip(FrameInput in) {
+        if (!isArray) {
+            if (struct == null || readPresence(in)) {
+                skipValue(in);
+            }
+            return;
+        }
+        int count = readCount(in);
+        if (valueSize >= 0) {
+            in.skip((int) Math.min((long) Math.max(count, 0) * valueSize, Integer.MAX_VALUE));
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            skipValue(in);
+        }
+    }
+
+    private void skipValue(FrameInput in) {
+        if (struct != null) {
+            struct.skip(in);
+        } else if (valueSize >= 0) {
+            in.skip(valueSize);
+        } else if (isString) {
+            in.skip(Math.max(readLength(in), 0));
+        } else {
+            in.skipPayload(Math.max(readLength(in), 0));
+        }
+    }
+
+    /** Reads a string value. */
+    public @Nullable String readString(FrameInput in) {
+        int length = readLength(in);
+        return length < 0 ? null : in.readUtf8(length);
+    }
+
+    /** Reads the length of a string, bytes or records value, which is -1 for null. */
+    public int readLength(FrameInput in) {
+        int length = isCompact ? in.readVarint() - 1 : isString ? in.readInt16() : in.readInt32();
+        if (length < (isNullable && !isArray ? -1 : 0) || (isString && length > Short.MAX_VALUE)) {
+            throw invalid(in, "length", length);
+        }
+        return length;
+    }
+
+    /** Reads the element count of an array, which is -1 for null. */
+    int readCount(FrameInput in) {
+        int count = isCompact ? in.readVarint() - 1 : in.readInt32();
+        if (count < (isNullable ? -1 : 0) || count > in.remaining()) {
+            throw invalid(in, "element count", count);
+        }
+        return count;
+    }
+
+    /** Reads the null marker of a struct, if it has one, and returns whether the struct follows. */
+    boolean readPresence(FrameInput in) {
+        if (!isNullable) {
+            return true;
+        }
+        byte marker = in.readInt8();
+        if (marker != 1 && marker != (index == TAGGED ? 0 : -1)) {
+            throw invalid(in, "null marker", marker);
+        }
+        return marker == 1;
+    }
+
+    private MalformedMessageException invalid(FrameInput in, String what, int value) {
+        return in.malformed(path + " has the invalid " + what + " " + value);
+    }
+}
