@@ -8,6 +8,7 @@
 module dev.wirecord.runtime {
     exports dev.wirecord.codec;
     exports dev.wirecord.conversation;
+    exports dev.wirecord.entity;
     exports dev.wirecord.error;
     exports dev.wirecord.explain;
     exports dev.wirecord.frame;

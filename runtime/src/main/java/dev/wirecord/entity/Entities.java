@@ -1,0 +1,108 @@
+package dev.wirecord.entity;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.plan.MessagePlan;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Lists, renames and drops the topics, groups and transactional ids of any request or response in a registry.
+ *
+ * <p>Frames include their size prefix and lie between position and limit. They are read in place, from heap, direct or
+ * read-only buffers, and neither their bytes nor their positions change.
+ *
+ * <p>All methods fail closed with a {@link KafkaCodecException}: for an unknown API or version, for bytes that Kafka
+ * could parse differently, and with an {@link UnsupportedEntityException} for unknown resource or key types and for
+ * Envelope messages. Error messages, assignors' user data, unknown tagged fields and null lists that mean "all" are not
+ * inspected.
+ *
+ * <p>Thread-safe.
+ */
+public final class Entities {
+
+    private final CodecRegistry registry;
+
+    /** Creates an instance for the messages of a registry. This is cheap, because compiled plans are shared. */
+    public Entities(CodecRegistry registry) {
+        this.registry = Objects.requireNonNull(registry, "registry");
+    }
+
+    /** Returns the entities of a request in wire order, once per occurrence. */
+    public List<Entity> list(ByteBuffer request) {
+        EntityCollector collector = new EntityCollector();
+        walk(requestPlan(request), request, RequestContext.NONE, collector);
+        return collector.entities();
+    }
+
+    /**
+     * Returns the entities of a response in wire order, once per occurrence.
+     *
+     * @param request gives the API key and version; its body is read only for FindCoordinator and JoinGroup
+     */
+    public List<Entity> list(ByteBuffer request, ByteBuffer response) {
+        RequestId id = RequestId.peek(request);
+        MessagePlan plan = responsePlan(id);
+        EntityCollector collector = new EntityCollector();
+        if (canHaveEntities(id)) {
+            walk(plan, response, RequestContext.read(registry, id, request), collector);
+        }
+        return collector.entities();
+    }
+
+    /**
+     * Renames or drops the entities of a request.
+     *
+     * @return the frame for a gathering write. It is one buffer if nothing changed or the frame has no records or bytes
+     *     of 1 KiB or more. An unchanged frame and such payloads are views of the input, valid as long as it is
+     * @throws UnsupportedEntityException if the mapper rejects a pattern, or drops an entity that is not in a list
+     * @throws dev.wirecord.error.InvalidValueException if a new name is longer than 32767 bytes
+     */
+    public ByteBuffer[] rename(ByteBuffer request, EntityMapper mapper) {
+        EntityHandler renamer = new EntityRenamer(mapper, true);
+        return walk(requestPlan(request), request, RequestContext.NONE, renamer).result(request);
+    }
+
+    /**
+     * Renames or drops the entities of a response, as {@link #rename(ByteBuffer, EntityMapper)} does for a request.
+     *
+     * @param request gives the API key and version; its body is read only for FindCoordinator and JoinGroup
+     */
+    public ByteBuffer[] rename(ByteBuffer request, ByteBuffer response, EntityMapper mapper) {
+        EntityHandler renamer = new EntityRenamer(mapper, false);
+        RequestId id = RequestId.peek(request);
+        MessagePlan plan = responsePlan(id);
+        return canHaveEntities(id)
+                ? walk(plan, response, RequestContext.read(registry, id, request), renamer)
+                        .result(response)
+                : new ByteBuffer[] {response.slice()};
+    }
+
+    /** Excludes ApiVersions, whose response may be in version 0 whatever the request's version is. */
+    private static boolean canHaveEntities(RequestId id) {
+        return id.apiKey() != ApiKeys.API_VERSIONS;
+    }
+
+    private MessagePlan requestPlan(ByteBuffer request) {
+        RequestId id = RequestId.peek(request);
+        return MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
+    }
+
+    private MessagePlan responsePlan(RequestId id) {
+        return MessagePlan.of(registry.response(id.apiKey()), id.apiVersion());
+    }
+
+    private static EntityWalk walk(MessagePlan plan, ByteBuffer frame, RequestContext context, EntityHandler handler) {
+        try {
+            EntityWalk walk = new EntityWalk(plan.openFrame(frame), context, handler);
+            walk.run(plan);
+            return walk;
+        } catch (MalformedMessageException e) {
+            throw e.in(plan.schema().name(), plan.version());
+        }
+    }
+}
