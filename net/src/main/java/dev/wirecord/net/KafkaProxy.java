@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.proxy.ProxyServer;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -38,8 +39,8 @@ public final class KafkaProxy implements ScriptedBroker {
     private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
     KafkaProxy(
-            List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls, CodecRegistry registry) {
-        dispatcher = new Dispatcher(registry, Threads.named("kafka-proxy"));
+            List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls, CodecRegistry registry, PipelineConfig pipeline) {
+        dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
         server = new ProxyServer(brokers, listener, clusterTls, dispatcher);
     }

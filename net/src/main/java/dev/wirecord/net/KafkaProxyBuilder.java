@@ -1,7 +1,10 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -10,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ public final class KafkaProxyBuilder {
     private boolean wantsCertificates;
     private @Nullable SSLContext clusterTls;
     private @Nullable CodecRegistry registry;
+    private PipelineConfig pipeline = PipelineConfig.DEFAULT;
     private ConnectionLimits limits =
             ConnectionLimits.DEFAULT.withMaxRequestBytes(Catalog.LIMITS.maxFrameBytes());
 
@@ -128,6 +133,37 @@ public final class KafkaProxyBuilder {
     }
 
     /**
+     * Adds a filter after those added so far. Filters come before the rules. With any filter, responses are not streamed, and
+     * a connection has at most 16 requests in flight.
+     */
+    public KafkaProxyBuilder filter(Filter filter) {
+        pipeline = pipeline.withFilter(filter);
+        return this;
+    }
+
+    /**
+     * Limits the time that the filters spend on one request and its response; 30 seconds by default.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public KafkaProxyBuilder filterTimeout(Duration timeout) {
+        pipeline = pipeline.withFilterTimeout(timeout);
+        return this;
+    }
+
+    /** Adds a listener that gets the metrics of each finished request. It must be thread-safe, and its connection waits for it. */
+    public KafkaProxyBuilder metrics(Consumer<? super RequestMetrics> listener) {
+        pipeline = pipeline.withMetrics(listener);
+        return this;
+    }
+
+    /** Sets whether {@link Exchanges} keeps the latest exchanges; true by default. Its listeners and recordings work either way. */
+    public KafkaProxyBuilder history(boolean keepsExchanges) {
+        pipeline = pipeline.withHistory(keepsExchanges);
+        return this;
+    }
+
+    /**
      * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster when
      * the first client does.
      *
@@ -137,6 +173,6 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxy start() {
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
-        return new KafkaProxy(brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry);
+        return new KafkaProxy(brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline);
     }
 }

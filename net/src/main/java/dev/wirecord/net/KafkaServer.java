@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
@@ -39,18 +40,21 @@ public final class KafkaServer implements ScriptedBroker {
 
     KafkaServer(
             CodecRegistry registry,
+            PipelineConfig pipeline,
             ListenerConfig listener,
             Supplier<ServerAuthenticator> authenticators,
             Map<Integer, Versions> versions)
             throws IOException {
-        this.dispatcher = new Dispatcher(registry, Threads.named("kafka-server"));
+        this.dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
         OfferedVersions offered =
                 new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE, versions);
         this.acceptor = Acceptor.start(
                 listener,
-                client -> new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher)
-                        .serve(new ServerConnection(dispatcher, offered, authenticators.get(), Fallback.NONE)),
+                client -> {
+                    ClientSocket socket = new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher);
+                    socket.serve(new ServerConnection(socket.session(), dispatcher, offered, authenticators.get(), Fallback.NONE));
+                },
                 dispatcher.threads());
     }
 

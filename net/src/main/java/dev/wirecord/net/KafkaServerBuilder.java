@@ -1,6 +1,9 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.RequestMetrics;
+import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.VersionRestrictions;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
@@ -14,6 +17,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class KafkaServerBuilder {
     private boolean wantsCertificates;
     private ConnectionLimits limits = ConnectionLimits.DEFAULT.withIdleTimeout(Duration.ofMinutes(10));
     private @Nullable CodecRegistry registry;
+    private PipelineConfig pipeline = PipelineConfig.DEFAULT;
     private @Nullable SaslUsers users;
     private Duration sessionLifetime = Duration.ZERO;
     private final Map<Class<?>, Versions> versions = new LinkedHashMap<>();
@@ -174,6 +179,37 @@ public final class KafkaServerBuilder {
     }
 
     /**
+     * Adds a filter after those added so far. Filters come after authentication and before the rules, so they see only the APIs
+     * that have a rule or are built in. With any filter, a connection has at most 16 requests in flight.
+     */
+    public KafkaServerBuilder filter(Filter filter) {
+        pipeline = pipeline.withFilter(filter);
+        return this;
+    }
+
+    /**
+     * Limits the time that the filters spend on one request and its response; 30 seconds by default.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public KafkaServerBuilder filterTimeout(Duration timeout) {
+        pipeline = pipeline.withFilterTimeout(timeout);
+        return this;
+    }
+
+    /** Adds a listener that gets the metrics of each finished request. It must be thread-safe, and its connection waits for it. */
+    public KafkaServerBuilder metrics(Consumer<? super RequestMetrics> listener) {
+        pipeline = pipeline.withMetrics(listener);
+        return this;
+    }
+
+    /** Sets whether {@link Exchanges} keeps the latest exchanges; true by default. Its listeners and recordings work either way. */
+    public KafkaServerBuilder history(boolean keepsExchanges) {
+        pipeline = pipeline.withHistory(keepsExchanges);
+        return this;
+    }
+
+    /**
      * Starts the server.
      *
      * @throws IllegalArgumentException if {@link #versions} was given a request or a version that the registry lacks
@@ -188,6 +224,7 @@ public final class KafkaServerBuilder {
         try {
             return new KafkaServer(
                     codecs,
+                    pipeline,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
                     () -> new ServerAuthenticator(serverUsers, lifetime),
                     VersionRestrictions.resolve(versions, codecs));

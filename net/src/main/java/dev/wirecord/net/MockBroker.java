@@ -116,7 +116,7 @@ public final class MockBroker implements ScriptedBroker {
         clock.onAdvance(() -> topics.retain(clock.millis()));
         Apis apis = new Apis(lock);
         behaviours.forEach(behaviour -> behaviour.serve(apis));
-        Dispatcher dispatcher = new Dispatcher(options.registry(), threads);
+        Dispatcher dispatcher = new Dispatcher(options.registry(), options.pipeline(), threads);
         rules = dispatcher.rules();
         exchanges = new Exchanges(dispatcher);
         ports = new BrokerPorts(

@@ -1,7 +1,10 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -14,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,7 @@ public final class MockBrokerBuilder {
     private boolean wantsCertificates;
     private @Nullable SaslUsers users;
     private @Nullable CodecRegistry registry;
+    private PipelineConfig pipeline = PipelineConfig.DEFAULT;
     private ConnectionLimits limits = ConnectionLimits.DEFAULT;
 
     MockBrokerBuilder() {}
@@ -60,6 +65,10 @@ public final class MockBrokerBuilder {
 
     CodecRegistry registry() {
         return registry == null ? CodecRegistry.load() : registry;
+    }
+
+    PipelineConfig pipeline() {
+        return pipeline;
     }
 
     ListenerConfig listener() {
@@ -214,6 +223,37 @@ public final class MockBrokerBuilder {
             throw new IllegalArgumentException("There are at least 1 " + what + ", and this is " + count + ".");
         }
         return count;
+    }
+
+    /**
+     * Adds a filter after those added so far. Filters come after authentication and before the rules. With any filter, a
+     * connection has at most 16 requests in flight.
+     */
+    public MockBrokerBuilder filter(Filter filter) {
+        pipeline = pipeline.withFilter(filter);
+        return this;
+    }
+
+    /**
+     * Limits the time that the filters spend on one request and its response; 30 seconds by default.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public MockBrokerBuilder filterTimeout(Duration timeout) {
+        pipeline = pipeline.withFilterTimeout(timeout);
+        return this;
+    }
+
+    /** Adds a listener that gets the metrics of each finished request. It must be thread-safe, and its connection waits for it. */
+    public MockBrokerBuilder metrics(Consumer<? super RequestMetrics> listener) {
+        pipeline = pipeline.withMetrics(listener);
+        return this;
+    }
+
+    /** Sets whether {@link Exchanges} keeps the latest exchanges; true by default. Its listeners and recordings work either way. */
+    public MockBrokerBuilder history(boolean keepsExchanges) {
+        pipeline = pipeline.withHistory(keepsExchanges);
+        return this;
     }
 
     /**

@@ -16,7 +16,7 @@ record Codecs(CodecRegistry registry, Frames frames, ErrorResponses errors) {
 
     static Codecs of(CodecRegistry registry) {
         // Kafka's profile, so that a filter sees the values that the broker will see.
-        Frames frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
+        Frames frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS).withViews();
         return new Codecs(registry, frames, new ErrorResponses(registry));
     }
 

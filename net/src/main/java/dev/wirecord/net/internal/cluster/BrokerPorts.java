@@ -46,8 +46,10 @@ public final class BrokerPorts {
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
-                        client -> new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher)
-                                .serve(new ServerConnection(dispatcher, offered, authenticators.get(), fallback)),
+                        client -> {
+                            ClientSocket socket = new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher);
+                            socket.serve(new ServerConnection(socket.session(), dispatcher, offered, authenticators.get(), fallback));
+                        },
                         dispatcher.threads(),
                         lock));
             }

@@ -1,6 +1,8 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.rule.RequestContext;
 import java.io.IOException;
@@ -33,6 +35,7 @@ public final class ClientSession {
     private final Consumer<Boolean> busy;
     private volatile @Nullable String principal;
     private volatile boolean isDraining;
+    private volatile @Nullable FilterConnection filters;
     private boolean isClosed;
 
     ClientSession(
@@ -56,13 +59,29 @@ public final class ClientSession {
         principal = user;
     }
 
+    Optional<String> principal() {
+        return Optional.ofNullable(principal);
+    }
+
+    /** Creates the filters' state for this connection, which is closed with it. */
+    synchronized FilterConnection connect(FilterChain chain) {
+        FilterConnection connection = chain.connect(remoteAddress);
+        brokerId.ifPresent(connection::setBrokerId);
+        certificate.ifPresent(connection::setClientCertificate);
+        filters = connection;
+        if (isClosed) {
+            connection.close();
+        }
+        return connection;
+    }
+
     RequestContext context(RequestHeader header) {
         return new Context(
                 header.requestApiVersion(),
                 Objects.requireNonNullElse(header.clientId(), ""),
                 remoteAddress,
                 brokerId,
-                Optional.ofNullable(principal),
+                principal(),
                 certificate);
     }
 
@@ -111,8 +130,14 @@ public final class ClientSession {
         wake();
     }
 
-    synchronized void close() {
-        isClosed = true;
-        notifyAll();
+    void close() {
+        synchronized (this) {
+            isClosed = true;
+            notifyAll();
+        }
+        FilterConnection open = filters;
+        if (open != null) {
+            open.close();
+        }
     }
 }

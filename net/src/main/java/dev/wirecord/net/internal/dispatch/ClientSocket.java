@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
@@ -50,10 +51,17 @@ public final class ClientSocket {
         this.session = new ClientSession(
                 transport.remoteAddress(), brokerId, transport.handshake(), transport.activity()::setBusy);
         this.conversation = new Conversation(transport.peer().toString());
-        this.queue = new ResponseQueue(limits.maxInFlightRequests());
+        this.queue = new ResponseQueue(
+                dispatcher.filters().isPresent()
+                        ? Math.min(limits.maxInFlightRequests(), FilterStage.MAX_IN_FLIGHT_REQUESTS)
+                        : limits.maxInFlightRequests());
         this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
         responder.adoptCurrentThread();
         transport.onClose(this::stop);
+    }
+
+    public ClientSession session() {
+        return session;
     }
 
     /** Handles requests until the connection ends. */
@@ -115,7 +123,7 @@ public final class ClientSocket {
         if (!queue.add(request)) {
             conversation.abandon(request.exchange());
             dispatcher.log().add(request.exchange());
-            dispatcher.log().finish(request.exchange());
+            dispatcher.finish(request);
             return;
         }
         session.setBusy(true);
@@ -123,6 +131,9 @@ public final class ClientSocket {
             dispatcher.log().add(request.exchange());
             responder.respond(request, pipeline.handle(request));
         } catch (IOException | RuntimeException | Error e) {
+            if (!(e instanceof IOException) || e instanceof ProtocolException) {
+                request.markFailed(Outcome.FAILED);
+            }
             responder.respond(request, Response.close().now());
             throw e;
         } finally {
@@ -148,7 +159,7 @@ public final class ClientSocket {
             queue.unsent().forEach(request -> dispatcher.log().markAbandoned(request.exchange()));
         }
         closeAfterResponses();
-        queue.unsent().forEach(request -> dispatcher.log().finish(request.exchange()));
+        queue.unsent().forEach(dispatcher::finish);
     }
 
     /** Closes the connection because its upstream has closed. Pending handlers get only the linger time. */

@@ -4,9 +4,12 @@ import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.rule.Rules;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +24,9 @@ public final class Dispatcher {
     private final ExecutorService threads;
     private final ResponseFactory responses;
     private final Rules rules = new Rules();
-    private final ExchangeLog log = new ExchangeLog();
+    private final ExchangeLog log;
+    private final Optional<FilterChain> filters;
+    private final MetricsReporter metrics;
     private final AtomicLong undecoded = new AtomicLong();
 
     /**
@@ -29,10 +34,26 @@ public final class Dispatcher {
      *
      * @param threads serves the connections; {@link #close} shuts it down
      */
-    public Dispatcher(CodecRegistry registry, ExecutorService threads) {
+    public Dispatcher(CodecRegistry registry, PipelineConfig config, ExecutorService threads) {
         this.registry = registry;
         this.threads = threads;
         this.responses = new ResponseFactory(registry);
+        this.log = new ExchangeLog(config.keepsHistory());
+        this.filters = config.filters().isEmpty() ? Optional.empty() : Optional.of(chain(config, registry));
+        this.metrics = new MetricsReporter(config.metrics());
+    }
+
+    private static FilterChain chain(PipelineConfig config, CodecRegistry registry) {
+        FilterChain chain = FilterChain.of(config.filters()).withRegistry(registry);
+        return config.filterTimeout() == null ? chain : chain.withTimeout(config.filterTimeout());
+    }
+
+    Optional<FilterChain> filters() {
+        return filters;
+    }
+
+    MetricsReporter metrics() {
+        return metrics;
     }
 
     public CodecRegistry registry() {
@@ -74,6 +95,12 @@ public final class Dispatcher {
     /** Returns the keys of the APIs that have rules at the moment. */
     public Set<Integer> apisWithRules() {
         return rules.types().stream().map(type -> registry.codec(type).apiKey()).collect(Collectors.toSet());
+    }
+
+    /** Ends a request for the log, and for the metrics unless its response has been reported. */
+    void finish(Request request) {
+        metrics.report(request, 0, Outcome.DISCONNECTED);
+        log.finish(request.exchange());
     }
 
     /** Counts an exchange whose request or response cannot be decoded, once. */

@@ -44,8 +44,18 @@ public final class ExchangeLog {
 
     private final List<RecordingListener> recordings = new CopyOnWriteArrayList<>();
     private final List<Consumer<Exchange>> listeners = new CopyOnWriteArrayList<>();
+    private final boolean keepsHistory;
+
     private long bytes;
     private long changes;
+
+    ExchangeLog(boolean keepsHistory) {
+        this.keepsHistory = keepsHistory;
+    }
+
+    public boolean keepsHistory() {
+        return keepsHistory;
+    }
 
     public void listen(Consumer<Exchange> listener) {
         listeners.add(listener);
@@ -84,7 +94,9 @@ public final class ExchangeLog {
             if (exchange.expectsResponse()) {
                 open.put(exchange, State.DUE);
             }
-            grow(exchange, exchange.frame());
+            if (keepsHistory) {
+                grow(exchange, exchange.frame());
+            }
             signal();
         }
         if (!exchange.expectsResponse()) {

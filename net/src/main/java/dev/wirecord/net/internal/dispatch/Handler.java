@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One stage of a connection's request pipeline: authentication, then rules, then a terminal that responds or forwards. A stage
- * responds itself or calls the next one. No stage touches the client's socket: {@link ClientSocket} alone decides ordering,
- * limits and closing.
+ * One stage of a connection's request pipeline: authentication, filters, rules, then a terminal that responds or forwards. A
+ * stage responds itself or calls the next one. No stage touches the client's socket: {@link ClientSocket} alone decides
+ * ordering, limits and closing.
  */
 @FunctionalInterface
 public interface Handler {
     /**
-     * Handles a request. Calls for one connection come from one thread, in request order, so blocking applies back pressure.
+     * Handles a request. Calls for one connection come one at a time, in request order, so blocking applies back pressure.
      *
      * @return the response; if the stage fails, the client gets UNKNOWN_SERVER_ERROR
      * @throws IOException to close the connection after the earlier responses, as any other exception does

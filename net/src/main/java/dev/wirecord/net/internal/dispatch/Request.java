@@ -1,10 +1,14 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +18,34 @@ public final class Request {
     private final ClientSession session;
     private final Frames frames;
 
+    private final long startNanos = System.nanoTime();
+
+    /** The client's request, if a filter has forwarded this one. */
+    private final @Nullable Request origin;
+
     private volatile @Nullable RequestFrame<?> decoded;
+    private volatile @Nullable Outcome failure;
     private volatile boolean isLast;
     private volatile boolean needsWholeResponse;
     private final AtomicBoolean isUndecodable = new AtomicBoolean();
+    private final AtomicBoolean isReported = new AtomicBoolean();
 
     Request(Exchange exchange, ClientSession session, Frames frames) {
+        this(exchange, session, frames, null);
+    }
+
+    private Request(Exchange exchange, ClientSession session, Frames frames, @Nullable Request origin) {
         this.exchange = exchange;
         this.session = session;
         this.frames = frames;
+        this.origin = origin;
+    }
+
+    /** Creates the request for a frame that has left the filters. Its response returns to them, so it is never streamed. */
+    Request derive(ByteBuffer frame) {
+        Request derived = new Request(new Conversation(exchange.client()).request(frame), session, frames, this);
+        derived.requireWholeResponse();
+        return derived;
     }
 
     public Exchange exchange() {
@@ -59,6 +82,9 @@ public final class Request {
     /** Closes the connection after the response to this request. No further request is read. */
     public void markLast() {
         isLast = true;
+        if (origin != null) {
+            origin.markLast();
+        }
     }
 
     boolean isLast() {
@@ -76,7 +102,25 @@ public final class Request {
 
     /** Notes that the request or its response cannot be decoded, and returns false if that was known. */
     boolean markUndecodable() {
-        return !isUndecodable.getAndSet(true);
+        return origin == null ? !isUndecodable.getAndSet(true) : origin.markUndecodable();
+    }
+
+    long startNanos() {
+        return startNanos;
+    }
+
+    /** Notes for the metrics that the response is the result of a failure. */
+    void markFailed(Outcome how) {
+        failure = how;
+    }
+
+    Optional<Outcome> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Notes that the metrics have been reported, and returns false if that was known. */
+    boolean markReported() {
+        return !isReported.getAndSet(true);
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.wirecord.net.internal.dispatch;
 
+import static dev.wirecord.net.filter.RequestMetrics.Outcome.DISCONNECTED;
+import static dev.wirecord.net.filter.RequestMetrics.Outcome.NO_RESPONSE;
+import static dev.wirecord.net.filter.RequestMetrics.Outcome.RESPONDED;
+
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
@@ -61,6 +65,7 @@ final class Responder {
         Response queued;
         if (!request.exchange().expectsResponse()) {
             queued = response instanceof Response.Close ? response : Response.none();
+            dispatcher.metrics().report(request, 0, queued instanceof Response.Close ? DISCONNECTED : NO_RESPONSE);
         } else {
             // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
             queued = queue.hasRoomForResponse() ? encode(request, response) : response;
@@ -90,6 +95,9 @@ final class Responder {
             try {
                 Response response = encode(request, ready.response());
                 write(request.exchange(), response);
+                if (response.size() > 0) {
+                    dispatcher.metrics().report(request, response.size(), RESPONDED);
+                }
                 if (response instanceof Response.Close || request.isLast()) {
                     shutdown.run();
                 }
@@ -100,7 +108,7 @@ final class Responder {
             } catch (RuntimeException | Error e) {
                 transport.abort(e);
             } finally {
-                dispatcher.log().finish(request.exchange());
+                dispatcher.finish(request);
                 queue.remove(ready);
             }
         }
@@ -124,7 +132,7 @@ final class Responder {
             conversation.passed(exchange, Optional.of(frame.bytes()));
         } else if (response instanceof Response.Streamed streamed) {
             dispatcher.log().markSending(exchange);
-            conversation.passed(exchange, streamed.writeTo(transport.out()));
+            conversation.passed(exchange, streamed.source().writeTo(transport.out()));
         } else if (response instanceof Response.Close close && close.fragment() != null) {
             transport.write(close.fragment());
         }

@@ -24,7 +24,12 @@ public sealed interface Response {
     record Body(Object body) implements Response {}
 
     /** An encoded response, with its size prefix. */
-    record Frame(ByteBuffer bytes) implements Response {}
+    record Frame(ByteBuffer bytes) implements Response {
+        @Override
+        public int size() {
+            return bytes.remaining();
+        }
+    }
 
     /** Nothing to send. */
     record None() implements Response {}
@@ -32,11 +37,19 @@ public sealed interface Response {
     /** Closes the connection after the earlier responses, and after a fragment of this one unless that is null. */
     record Close(@Nullable ByteBuffer fragment) implements Response {}
 
-    /** A response that is written while it arrives from upstream. */
+    /** A response that is written while it arrives from upstream; its size includes the size prefix. */
+    record Streamed(int size, Source source) implements Response {}
+
+    /** The bytes of a {@link Streamed} response. */
     @FunctionalInterface
-    non-sealed interface Streamed extends Response {
+    interface Source {
         /** Writes the whole frame, and returns a copy if it is small enough to keep. */
         Optional<ByteBuffer> writeTo(OutputStream client) throws IOException;
+    }
+
+    /** Returns the size of the frame with its size prefix, or 0 if this is not a whole frame. */
+    default int size() {
+        return 0;
     }
 
     /** Wraps this response in a completed stage. */

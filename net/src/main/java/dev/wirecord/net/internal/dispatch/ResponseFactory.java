@@ -10,6 +10,7 @@ import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import java.lang.System.Logger;
@@ -79,6 +80,7 @@ public final class ResponseFactory {
     /** Logs the failure of a handler, and creates the response for it. */
     Response failure(Request request, Throwable cause) {
         LOG.log(Level.WARNING, "Failed to handle " + request, cause);
+        request.markFailed(Outcome.FAILED);
         return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
     }
 

@@ -2,6 +2,8 @@ package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.FilterStage;
+import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.RuleChain;
@@ -9,12 +11,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** The pipeline of one connection to a proxy: faults injected into its port, rules, the upstream broker. */
+/** The pipeline of one connection to a proxy: faults injected into its port, filters, rules, the upstream broker. */
 final class ProxyConnection {
     private final ClientSocket client;
     private final ProxyPort port;
     private final Upstream upstream;
-    private final RuleChain rules;
+    private final Handler filters;
 
     ProxyConnection(
             ClientSocket client,
@@ -25,7 +27,8 @@ final class ProxyConnection {
         this.client = client;
         this.port = port;
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter);
-        this.rules = new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream);
+        this.filters = FilterStage.before(
+                new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream), dispatcher, client.session());
     }
 
     /** Relays until either side closes the connection. */
@@ -43,7 +46,7 @@ final class ProxyConnection {
         request.session().setBusy(false);
         port.awaitNotSilent();
         request.session().setBusy(true);
-        return rules.handle(request);
+        return filters.handle(request);
     }
 
     void drain(Duration idleTime) {

@@ -94,7 +94,7 @@ final class ResponseRewriter {
     /** Forwards the current frame while it arrives, and returns a copy if it is small enough to keep. */
     Optional<ByteBuffer> stream(Request request, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
-        ByteBuffer copy = size <= MAX_KEPT_BYTES ? ByteBuffer.allocate(size) : null;
+        ByteBuffer copy = size <= MAX_KEPT_BYTES && dispatcher.log().keepsHistory() ? ByteBuffer.allocate(size) : null;
         StreamedFrame frame = frames.passTo(client, copy);
         if (request.id().apiKey() == ApiKeys.FETCH) {
             try {

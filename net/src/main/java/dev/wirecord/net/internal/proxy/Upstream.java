@@ -41,7 +41,7 @@ final class Upstream implements RuleChain.Terminal {
     private final ForwardedRequests forwarded = new ForwardedRequests();
     private boolean isReading;
 
-    /** Whether the first request may still fail over to another broker. Only the thread that reads requests uses this. */
+    /** Whether the first request may still fail over to another broker. Only {@link #handle} uses this once the connection is open. */
     private boolean mayFailOver;
 
     Upstream(
@@ -172,14 +172,14 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     private Response.Streamed stream(Request request, FrameInput frames) {
-        return out -> {
+        return new Response.Streamed(Integer.BYTES + frames.size(), out -> {
             try {
                 return rewriter.stream(request, frames, out);
             } catch (EOFException e) {
                 logFailure(e);
                 throw e;
             }
-        };
+        });
     }
 
     private void logFailure(Throwable cause) {

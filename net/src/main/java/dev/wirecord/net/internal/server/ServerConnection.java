@@ -1,7 +1,9 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
@@ -10,18 +12,19 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.concurrent.CompletionStage;
 
-/** The pipeline of one connection to a server or mock: authentication, version check, rules, built-in handling. */
+/** The pipeline of one connection to a server or mock: authentication, version check, filters, rules, built-in handling. */
 public final class ServerConnection implements Handler {
     private final OfferedVersions offered;
     private final Handler authentication;
     private final BuiltIns builtIns;
-    private final RuleChain rules;
+    private final Handler filters;
 
     public ServerConnection(
-            Dispatcher dispatcher, OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
+            ClientSession session, Dispatcher dispatcher, OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
-        this.rules = new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns);
+        this.filters = FilterStage.before(
+                new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns), dispatcher, session);
         this.authentication = new AuthenticationStage(dispatcher, authenticator, this::route);
     }
 
@@ -33,7 +36,7 @@ public final class ServerConnection implements Handler {
     private CompletionStage<Response> route(Request request) throws IOException {
         boolean isToken = request.exchange().isToken();
         if (!isToken && offered.accepts(request.id())) {
-            return rules.handle(request);
+            return filters.handle(request);
         }
         if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);

@@ -1,0 +1,112 @@
+package dev.wirecord.net.internal.dispatch;
+
+import dev.wirecord.net.filter.FilterCall;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The pipeline stage that runs the user's filters. It adapts their non-blocking chain to the blocking stages after it. */
+public final class FilterStage implements Handler {
+
+    /**
+     * A filter can wait for a response that comes after those of all forwarded requests, so these cannot be left in the broker's
+     * socket as back pressure. Only their number limits their memory. Java clients have 5 requests in flight.
+     */
+    static final int MAX_IN_FLIGHT_REQUESTS = 16;
+
+    private final Dispatcher dispatcher;
+    private final ClientSession session;
+    private final FilterConnection filters;
+    private final Handler next;
+    private final SerialExecutor nextCalls;
+
+    /** Why a later stage has closed the connection, for the reading thread to report. */
+    private volatile @Nullable Throwable closeReason;
+
+    private FilterStage(Dispatcher dispatcher, FilterChain chain, ClientSession session, Handler next) {
+        this.dispatcher = dispatcher;
+        this.session = session;
+        this.filters = session.connect(chain);
+        this.next = next;
+        this.nextCalls = new SerialExecutor(dispatcher.threads());
+    }
+
+    /** Puts the filters, if there are any, before a stage. Call it on the thread that reads the connection. */
+    public static Handler before(Handler next, Dispatcher dispatcher, ClientSession session) {
+        return dispatcher
+                .filters()
+                .<Handler>map(chain -> new FilterStage(dispatcher, chain, session, next))
+                .orElse(next);
+    }
+
+    @Override
+    public CompletionStage<Response> handle(Request request) throws IOException {
+        session.principal().ifPresent(filters::setPrincipal);
+        FilterCall call = filters.handle(request.exchange().frame(), outgoing -> forward(request, outgoing));
+        // Like every stage, it returns only when the request has been passed on, which authentication and closing rely on.
+        session.await(call.forwarded().toCompletableFuture());
+        if (!nextCalls.awaitIdle()) {
+            throw new IOException("closed while a request was waiting");
+        }
+        Throwable reason = closeReason;
+        if (reason != null) {
+            throw reason instanceof IOException known ? known : new IOException(reason.getMessage(), reason);
+        }
+        return call.response().thenApply(response -> {
+            if (call.outcome() == Outcome.FAILED || call.outcome() == Outcome.TIMED_OUT) {
+                request.markFailed(call.outcome());
+            }
+            if (response.hasBody()) {
+                return new Response.Frame(join(response.buffers()));
+            }
+            // Closing during a drain would lose the requests with acks=0 that follow.
+            return response.isDisconnect() && !session.isDraining() ? Response.close() : Response.none();
+        });
+    }
+
+    private CompletionStage<dev.wirecord.net.filter.Response> forward(
+            Request origin, dev.wirecord.net.filter.Request outgoing) {
+        Request request = origin.derive(join(outgoing.buffers()));
+        CompletableFuture<CompletionStage<Response>> handled = new CompletableFuture<>();
+        nextCalls.execute(() -> handled.complete(handleNext(request)));
+        return handled.thenCompose(stage -> stage).thenApply(response -> {
+            if (!outgoing.expectsResponse() && !(response instanceof Response.Close)) {
+                return dev.wirecord.net.filter.Response.none();
+            }
+            // The fragment of a Close is dropped, because no filter could have seen it.
+            return dispatcher.responses().encode(request, response) instanceof Response.Frame frame
+                    ? outgoing.responseFrom(frame.bytes())
+                    : dev.wirecord.net.filter.Response.disconnect();
+        });
+    }
+
+    private CompletionStage<Response> handleNext(Request request) {
+        try {
+            return next.handle(request);
+        } catch (IOException | RuntimeException | Error e) {
+            closeReason = e;
+            return Response.close().now();
+        }
+    }
+
+    /** Returns a frame in one array, which sockets and the later stages need. */
+    private static ByteBuffer join(ByteBuffer[] parts) {
+        if (parts.length == 1 && parts[0].hasArray()) {
+            return parts[0];
+        }
+        int size = 0;
+        for (ByteBuffer part : parts) {
+            size += part.remaining();
+        }
+        ByteBuffer frame = ByteBuffer.allocate(size);
+        for (ByteBuffer part : parts) {
+            frame.put(part);
+        }
+        return frame.flip();
+    }
+}
