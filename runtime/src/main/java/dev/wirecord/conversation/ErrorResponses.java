@@ -10,6 +10,10 @@ import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.rejection.ErrorMarker;
+import dev.wirecord.rejection.ErrorPlaces;
+import dev.wirecord.rejection.NamedParts;
+import dev.wirecord.rejection.RequiredValues;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -72,14 +76,14 @@ public final class ErrorResponses {
     public Optional<Object> create(Object request, int version, KafkaError error) {
         MessageCodec<?> codec = codec(request, MessageType.REQUEST);
         MessageCodec<?> response = registry.response(codec.apiKey(), version).codec();
-        ErrorPlaces places = new ErrorPlaces(response.schema(), version, error);
+        ErrorPlaces places = ErrorPlacement.of(response.schema(), version, error);
         FieldValues asked = requestValues(request, version, places);
         if (codec.apiKey() == ApiKeys.PRODUCE && Objects.equals(asked.get("Acks"), (short) 0)) {
             return Optional.empty();
         }
         FieldValues named =
                 new NamedParts(codec.schema(), places).answer(response.schema().body(), asked);
-        return new ErrorMarker(places, error)
+        return new ErrorMarker(places, error.code())
                 .mark(response.schema().body(), named)
                 .map(values -> newResponse(response, version, values));
     }
@@ -125,7 +129,7 @@ public final class ErrorResponses {
      */
     public <R> Optional<R> mark(R response, int version, KafkaError error) {
         MessageCodec<R> codec = codec(response, MessageType.RESPONSE);
-        return new ErrorMarker(new ErrorPlaces(codec.schema(), version, error), error)
+        return new ErrorMarker(ErrorPlacement.of(codec.schema(), version, error), error.code())
                 .mark(codec.schema().body(), values(response, version))
                 .map(values -> record(codec, version, values));
     }

@@ -3,6 +3,9 @@ package dev.wirecord.conversation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.rejection.ErrorMarker;
+import dev.wirecord.rejection.ErrorPlaces;
+import dev.wirecord.rejection.NamedParts;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldSchemaBuilder;
 import dev.wirecord.schema.MessageSchema;
@@ -75,9 +78,9 @@ class OwnApisTest {
 
     private static Optional<FieldValues> answer(FieldSchemaBuilder field) {
         MessageSchema response = message(MessageType.RESPONSE, field);
-        ErrorPlaces places = new ErrorPlaces(response, 0, KafkaError.INVALID_REQUEST);
+        ErrorPlaces places = ErrorPlacement.of(response, 0, KafkaError.INVALID_REQUEST);
         FieldValues named = new NamedParts(ORDER, places).answer(response.body(), ASKED);
-        return new ErrorMarker(places, KafkaError.INVALID_REQUEST).mark(response.body(), named);
+        return new ErrorMarker(places, KafkaError.INVALID_REQUEST.code()).mark(response.body(), named);
     }
 
     private static Optional<FieldValues> answer(String field, Object value) {

@@ -1,4 +1,4 @@
-package dev.wirecord.conversation;
+package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.FieldHints;
@@ -14,18 +14,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the values of a new error response valid for enums, sealed interfaces and maps. */
-final class RequiredValues {
+public final class RequiredValues {
 
     private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
 
     private final int version;
 
-    RequiredValues(int version) {
+    public RequiredValues(int version) {
         this.version = version;
     }
 
     /** Returns the values with only valid enum codes, one case of each sealed interface, and no duplicate map keys. */
-    FieldValues complete(StructSchema struct, FieldValues values) {
+    public FieldValues complete(StructSchema struct, FieldValues values) {
         Map<String, Object> fields = new LinkedHashMap<>(values.fields());
         for (FieldSchema field : struct.fields()) {
             Object value = values.get(field.name());

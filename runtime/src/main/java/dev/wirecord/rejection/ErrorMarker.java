@@ -1,4 +1,4 @@
-package dev.wirecord.conversation;
+package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.ArrayType;
@@ -11,19 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Puts the code of an error into one response. */
-final class ErrorMarker {
+public final class ErrorMarker {
 
     private final ErrorPlaces places;
-    private final KafkaError error;
+    private final short code;
     private boolean found;
 
-    ErrorMarker(ErrorPlaces places, KafkaError error) {
+    public ErrorMarker(ErrorPlaces places, short code) {
         this.places = places;
-        this.error = error;
+        this.code = code;
     }
 
     /** The response with the code in all places that it has; empty when there is none. */
-    Optional<FieldValues> mark(StructSchema response, FieldValues values) {
+    public Optional<FieldValues> mark(StructSchema response, FieldValues values) {
         FieldValues marked = places.atTop() ? withCode(response, values) : values;
         if (places.inElements()) {
             marked = withMarkedParts(response, marked);
@@ -36,7 +36,7 @@ final class ErrorMarker {
         Map<String, Object> fields = new LinkedHashMap<>(values.fields());
         for (FieldSchema field : struct.fields()) {
             if (places.isCode(field)) {
-                fields.put(field.name(), field.type() instanceof ArrayType ? List.of(error.code()) : error.code());
+                fields.put(field.name(), field.type() instanceof ArrayType ? List.of(code) : code);
             } else if (places.isMessage(field)) {
                 // Clients have a text of their own for each code, which an empty message would replace.
                 fields.put(field.name(), places.isNullable(field) ? null : "");

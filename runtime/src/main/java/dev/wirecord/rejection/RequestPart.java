@@ -1,4 +1,4 @@
-package dev.wirecord.conversation;
+package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.ArrayType;

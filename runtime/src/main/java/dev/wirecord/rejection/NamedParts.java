@@ -1,4 +1,4 @@
-package dev.wirecord.conversation;
+package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.ArrayType;
@@ -19,16 +19,21 @@ import org.jspecify.annotations.Nullable;
  * Makes the elements in which a response has its errors: one for each topic, partition, group or the like that the request
  * names. An array of the response belongs to the request's array of the same name, or else to its first.
  */
-final class NamedParts {
+public final class NamedParts {
+
+    // ApiKeys is in a package that depends on this one.
+    private static final int ALTER_REPLICA_LOG_DIRS = 34;
+    private static final int DESCRIBE_LOG_DIRS = 35;
+    private static final int ALTER_USER_SCRAM_CREDENTIALS = 51;
 
     /** For requests where the rule finds the wrong array: the right ones, each as the path to it. */
     private static final Map<Integer, List<List<String>>> SOURCES = Map.of(
-            ApiKeys.ALTER_REPLICA_LOG_DIRS,
+            ALTER_REPLICA_LOG_DIRS,
             List.of(List.of("Dirs", "Topics")),
-            ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+            ALTER_USER_SCRAM_CREDENTIALS,
             List.of(List.of("Deletions"), List.of("Upsertions")),
             // The response lists log directories, of which the request names none.
-            ApiKeys.DESCRIBE_LOG_DIRS,
+            DESCRIBE_LOG_DIRS,
             List.of());
 
     private static final Long UNKNOWN_OFFSET = -1L;
@@ -36,13 +41,13 @@ final class NamedParts {
     private final MessageSchema request;
     private final ErrorPlaces places;
 
-    NamedParts(MessageSchema request, ErrorPlaces places) {
+    public NamedParts(MessageSchema request, ErrorPlaces places) {
         this.request = request;
         this.places = places;
     }
 
     /** The values of a response that has its elements, as far as errors need them, but no codes yet. */
-    FieldValues answer(StructSchema response, FieldValues asked) {
+    public FieldValues answer(StructSchema response, FieldValues asked) {
         return struct(places.inElements() ? parts(response, new RequestPart(request.body(), asked)) : Map.of());
     }
 
