@@ -62,7 +62,11 @@ public final class ErrorMarker {
             elements.forEach(element -> marked.add(markParts(struct, element)));
             return marked;
         }
-        FieldValues part = (FieldValues) value;
-        return places.hasCode(struct) ? withCode(struct, part) : withMarkedParts(struct, part);
+        return markElement(struct, (FieldValues) value);
+    }
+
+    /** Returns an element with the code in its own field, or else in those of its parts. */
+    public FieldValues markElement(StructSchema struct, FieldValues element) {
+        return places.hasCode(struct) ? withCode(struct, element) : withMarkedParts(struct, element);
     }
 }

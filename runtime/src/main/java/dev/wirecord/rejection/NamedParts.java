@@ -4,6 +4,7 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,35 @@ public final class NamedParts {
     /** The values of a response that has its elements, as far as errors need them, but no codes yet. */
     public FieldValues answer(StructSchema response, FieldValues asked) {
         return struct(places.inElements() ? parts(response, new RequestPart(request.body(), asked)) : Map.of());
+    }
+
+    /**
+     * Finds the array of a request struct for each of whose elements a field of the response has one with an error code.
+     *
+     * @return the name of that array; empty if there is not exactly one
+     */
+    public Optional<String> source(FieldSchema responseField, StructSchema struct, FieldValues values) {
+        if (!(responseField.type() instanceof ArrayType) || !places.leadsToCode(responseField)) {
+            return Optional.empty();
+        }
+        List<List<String>> sources = sources(responseField, new RequestPart(struct, values));
+        return sources.size() == 1 && sources.get(0).size() == 1
+                ? Optional.of(sources.get(0).get(0))
+                : Optional.empty();
+    }
+
+    /** Creates the response element for one element of a request, without codes. */
+    public FieldValues element(StructSchema struct, FieldType requestType, Object requestElement) {
+        return part(struct, new RequestPart(requestType, requestElement), true);
+    }
+
+    /** Returns the name of the field that identifies a response element, or "" if it has none. */
+    public String keyField(StructSchema struct) {
+        return struct.fields().stream()
+                .filter(field -> places.isData(field) && !places.leadsToCode(field))
+                .map(FieldSchema::name)
+                .findFirst()
+                .orElse("");
     }
 
     private Map<String, Object> parts(StructSchema response, RequestPart asked) {

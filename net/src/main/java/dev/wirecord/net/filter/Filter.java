@@ -1,6 +1,7 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.entity.PartialRejection;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -34,5 +35,14 @@ public interface Filter {
     /** Creates a filter for one API whose request record does not name its response. */
     static <Q, R> Filter of(Class<Q> requestType, Class<R> responseType, TypedFilter<Q, R> filter) {
         return new TypedAdapter<>(requestType, filter);
+    }
+
+    /**
+     * Creates a filter that enforces a policy in every API, by name and by topic id. It {@linkplain PartialRejection rejects}
+     * the denied topics, groups and transactional ids of a request, forwards the rest, and drops denied ones from listings. An
+     * id that the broker does not know gets UNKNOWN_TOPIC_ID.
+     */
+    static Filter authorize(EntityPolicy policy) {
+        return new AuthorizingFilter(policy);
     }
 }

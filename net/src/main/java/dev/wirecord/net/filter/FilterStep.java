@@ -1,8 +1,12 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.VersionLimits;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,6 +19,8 @@ import java.util.function.Supplier;
  * @param isOwn whether the requests are a filter's own, which do not let the client's next request start
  */
 record FilterStep(FilterConnection connection, FilterCall call, int index, boolean isOwn) implements Next {
+
+    private static final Logger LOG = System.getLogger(FilterStep.class.getName());
 
     @Override
     public CompletionStage<Response> send(Request request) {
@@ -58,6 +64,10 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     private static Response recover(Request request, Throwable cause) {
         if (cause instanceof EarlyResult early) {
             return early.toResponse(request);
+        }
+        if (cause instanceof UnsupportedEntityException) {
+            LOG.log(Level.DEBUG, () -> "Rejected " + request, cause);
+            return request.error(KafkaError.POLICY_VIOLATION);
         }
         throw new CompletionException(cause);
     }

@@ -5,10 +5,15 @@ import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
+import dev.wirecord.entity.Entities;
+import dev.wirecord.entity.Entity;
+import dev.wirecord.entity.EntityMapper;
+import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseHeader;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * A request on its way through the filters. It is decoded only on demand. Immutable and thread-safe.
@@ -69,7 +74,7 @@ public final class Request {
      */
     public Object body() {
         // An exchange keeps secrets out of the error message.
-        return exchange(frame.whole()).request(codecs.frames()).body();
+        return exchange(frame()).request(codecs.frames()).body();
     }
 
     /**
@@ -80,6 +85,41 @@ public final class Request {
      */
     public Request withBody(Object body) {
         return encode(codecs, header, body);
+    }
+
+    /**
+     * Lists the topics, groups and transactional ids, without decoding the request. Newer versions of Produce, Fetch and other
+     * APIs have only topic ids, which {@link FilterContext#topicNames} resolves.
+     *
+     * @throws KafkaCodecException as {@link Entities#list(ByteBuffer)} does
+     */
+    public List<Entity> entities() {
+        return codecs.entities().list(frame());
+    }
+
+    /**
+     * Returns this request with its entities renamed or dropped. Long records and bytes are not copied. Topic ids pass unless
+     * the mapper drops them; {@link Filter#authorize} checks them by name.
+     *
+     * @throws UnsupportedEntityException if the mapper rejects a pattern. If it leaves the filter, the client gets
+     *     POLICY_VIOLATION
+     * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, EntityMapper)} does
+     */
+    public Request rename(EntityMapper mapper) {
+        return withFrame(new FrameParts(codecs.entities().rename(frame(), mapper)));
+    }
+
+    Request withFrame(FrameParts changed) {
+        return new Request(codecs, header, changed, expectsResponse);
+    }
+
+    ByteBuffer frame() {
+        return frame.whole();
+    }
+
+    /** Returns what {@link Entities} needs of the request to read its response, without joining a frame that has records. */
+    ByteBuffer entityContext() {
+        return apiKey() == ApiKeys.PRODUCE ? frame.head() : frame();
     }
 
     /**

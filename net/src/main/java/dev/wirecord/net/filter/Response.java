@@ -2,11 +2,15 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.entity.Entities;
+import dev.wirecord.entity.Entity;
+import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.net.internal.VersionLimits;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +74,36 @@ public final class Response {
     }
 
     ResponseFrame<?> decode() {
-        Content present = content();
-        Request request = present.request();
-        return request.codecs().frames().decodeResponse(present.frame().whole(), request.apiKey(), request.apiVersion());
+        Request request = content().request();
+        return request.codecs().frames().decodeResponse(frame(), request.apiKey(), request.apiVersion());
+    }
+
+    /**
+     * Lists the topics, groups and transactional ids, without decoding the response.
+     *
+     * @throws KafkaCodecException as {@link Entities#list(ByteBuffer, ByteBuffer)} does
+     */
+    public List<Entity> entities() {
+        return content == null
+                ? List.of()
+                : content.request().codecs().entities().list(content.request().entityContext(), frame());
+    }
+
+    /**
+     * Returns this response with its entities renamed or dropped. Long records and bytes are not copied.
+     *
+     * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, ByteBuffer, EntityMapper)} does
+     */
+    public Response rename(EntityMapper mapper) {
+        if (content == null) {
+            return this;
+        }
+        Request request = content.request();
+        return of(request, new FrameParts(request.codecs().entities().rename(request.entityContext(), frame(), mapper)));
+    }
+
+    ByteBuffer frame() {
+        return content().frame().whole();
     }
 
     /**
@@ -86,7 +117,7 @@ public final class Response {
         }
         Request request = content.request();
         ByteBuffer replaced = new BrokerAddresses(request.codecs().registry(), replacement)
-                .replace(Request.exchange(request.buffers()[0]), content.frame().whole());
+                .replace(request.id(), frame());
         return of(request, new FrameParts(replaced));
     }
 
