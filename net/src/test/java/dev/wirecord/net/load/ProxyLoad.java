@@ -1,42 +1,52 @@
 package dev.wirecord.net.load;
 
 import dev.wirecord.oracle.broker.KafkaBroker;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 
 /**
- * Runs the same clients against a broker, and against it behind a byte copy and behind the proxy, in turn. Prints each rate as a
- * part of the direct one in the same round: the median, and the quartiles.
+ * Runs the same clients against a broker, and against it behind proxies, in turn. For each side it prints the median rate, the
+ * median and quartiles of its ratio to the baseline in the same round, and the proxy's CPU time.
+ *
+ * <p>The arguments are the commands of other proxies, separated by {@code --}. In a command, {@code %1$d} is the proxy's port
+ * and {@code %2$d} the broker's. It may start with {@code --name=NAME}, and with {@code --adds-prefix} if the proxy adds the
+ * topic prefix itself.
+ *
+ * <p>System properties:
+ *
+ * <ul>
+ *   <li>{@code rounds} (11) and {@code warmups} (1);
+ *   <li>{@code partitions} of each topic (1), and the {@code prefix} of its name on the broker (none);
+ *   <li>{@code work}: comma-separated constants of {@link Work} (all);
+ *   <li>{@code baseline}: the name of the side that ratios refer to ({@code direct});
+ *   <li>{@code othersOnly}: leaves out the byte copy and {@code KafkaProxy} (false).
+ * </ul>
  */
 final class ProxyLoad {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 11);
+    private static final int WARMUPS = Integer.getInteger("warmups", 1);
+    private static final String PREFIX = System.getProperty("prefix", "");
+    private static final String BASELINE = System.getProperty("baseline", "direct");
 
-    private final Map<String, Integer> targets = new LinkedHashMap<>();
-    private final List<Process> processes = new ArrayList<>();
+    private final List<Target> targets = new ArrayList<>();
 
     private ProxyLoad() {}
 
-    /** Another proxy can take part: its command, in which {@code %1$d} is its port and {@code %2$d} the broker's. */
-    public static void main(String[] other) throws Exception {
+    public static void main(String[] others) throws Exception {
         new Random(1).nextBytes(Work.VALUE);
         int copy = freePort();
         int copied = freePort();
@@ -46,17 +56,27 @@ final class ProxyLoad {
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,COPY:PLAINTEXT");
         ProxyLoad load = new ProxyLoad();
         try (KafkaBroker broker = KafkaBroker.start(settings)) {
-            prepare(broker.bootstrapServers());
-            load.targets.put("direct", broker.port());
-            load.start("byte copy", java(ByteCopy.class), copy, copied);
-            load.start("proxy", java(ProxyAlone.class), freePort(), broker.port());
-            if (other.length > 0) {
-                load.start("other", List.of(other), freePort(), broker.port());
+            Target direct = new Target("direct", broker.port(), PREFIX, null);
+            prepare(direct);
+            load.targets.add(direct);
+            if (!Boolean.getBoolean("othersOnly")) {
+                load.targets.add(Target.start("byte copy", java(ByteCopy.class), copy, copied, PREFIX));
+                load.targets.add(Target.start("proxy", java(ProxyAlone.class), freePort(), broker.port(), PREFIX));
             }
-            load.measure();
+            load.startOthers(List.of(others), broker.port());
+            for (Work work : selectedWork()) {
+                load.measure(work);
+            }
         } finally {
-            load.processes.forEach(Process::destroy);
+            load.targets.forEach(Target::close);
         }
+    }
+
+    private static List<Work> selectedWork() {
+        String names = System.getProperty("work");
+        return names == null
+                ? List.of(Work.values())
+                : Arrays.stream(names.split(",")).map(Work::valueOf).toList();
     }
 
     private static int freePort() throws IOException {
@@ -71,79 +91,90 @@ final class ProxyLoad {
                 java, "-Xmx512m", "-cp", System.getProperty("java.class.path"), program.getName(), "%1$d", "%2$d");
     }
 
-    private void start(String name, List<String> command, int port, int broker) throws Exception {
-        processes.add(new ProcessBuilder(command.stream()
-                        .map(word -> word.replace("%1$d", "" + port).replace("%2$d", "" + broker))
-                        .toList())
-                .redirectErrorStream(true)
-                .redirectOutput(new File("target", name.replace(' ', '-') + ".log"))
-                .start());
-        for (int attempt = 0; ; attempt++) {
-            try {
-                new Socket(InetAddress.getLoopbackAddress(), port).close();
-                break;
-            } catch (IOException e) {
-                if (attempt == 100) {
-                    throw e;
-                }
-                Thread.sleep(100);
+    private void startOthers(List<String> words, int broker) throws Exception {
+        if (words.isEmpty()) {
+            return;
+        }
+        int end = words.contains("--") ? words.indexOf("--") : words.size();
+        String name = "other";
+        String prefix = PREFIX;
+        int start = 0;
+        for (; words.get(start).startsWith("--"); start++) {
+            String option = words.get(start);
+            if (option.startsWith("--name=")) {
+                name = option.substring("--name=".length());
+            } else if (option.equals("--adds-prefix")) {
+                prefix = "";
+            } else {
+                throw new IllegalArgumentException("option must be --name=NAME or --adds-prefix, but was " + option);
             }
         }
-        targets.put(name, port);
+        targets.add(Target.start(name, words.subList(start, end), freePort(), broker, prefix));
+        startOthers(words.subList(Math.min(end + 1, words.size()), words.size()), broker);
     }
 
-    private static void prepare(String cluster) throws Exception {
-        Map<String, Object> settings = Map.of("bootstrap.servers", cluster);
-        try (Admin admin = Admin.create(settings)) {
+    private static void prepare(Target broker) throws Exception {
+        try (Admin admin = Admin.create(Work.settings(broker, Map.of()))) {
             Map<String, String> small =
                     Map.of("segment.bytes", "67108864", "retention.bytes", "67108864", "file.delete.delay.ms", "500");
             admin.createTopics(List.of(
-                            new NewTopic("written", 1, (short) 1).configs(small),
-                            new NewTopic(Work.READ, 1, (short) 1)))
+                            new NewTopic(PREFIX + Work.WRITTEN, Work.PARTITIONS, (short) 1).configs(small),
+                            new NewTopic(PREFIX + Work.READ, Work.PARTITIONS, (short) 1)))
                     .all()
                     .get();
-        }
-        try (KafkaProducer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int i = 0; i < Work.RECORDS; i++) {
-                Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(Work.READ, Work.VALUE));
+            // Waits for all leaders: an idempotent producer can get stuck if its first batch arrives before the
+            // partition exists.
+            Map<TopicPartition, OffsetSpec> partitions = new HashMap<>();
+            for (int partition = 0; partition < Work.PARTITIONS; partition++) {
+                partitions.put(new TopicPartition(PREFIX + Work.WRITTEN, partition), OffsetSpec.latest());
+                partitions.put(new TopicPartition(PREFIX + Work.READ, partition), OffsetSpec.latest());
             }
+            admin.listOffsets(partitions).all().get();
+        }
+        Work.produce(broker, Work.READ, Work.CONSUME.count(), Map.of());
+    }
+
+    private void measure(Work work) throws IOException {
+        int baseline = targets.stream().map(Target::name).toList().indexOf(BASELINE);
+        if (baseline < 0) {
+            throw new IllegalArgumentException("baseline must be the name of a side, but was " + BASELINE);
+        }
+        double[][] rates = new double[targets.size()][ROUNDS];
+        double[] cpuSeconds = new double[targets.size()];
+        for (int round = -WARMUPS; round < ROUNDS; round++) {
+            for (int i = 0; i < targets.size(); i++) {
+                int side = Math.floorMod(i + round, targets.size());
+                Target target = targets.get(side);
+                double cpuBefore = target.cpuSeconds();
+                double rate = work.perSecond(target);
+                if (round >= 0) {
+                    rates[side][round] = rate;
+                    cpuSeconds[side] += target.cpuSeconds() - cpuBefore;
+                }
+            }
+        }
+        for (int side = 0; side < targets.size(); side++) {
+            print(work, targets.get(side), rates[side], rates[baseline], cpuSeconds[side]);
         }
     }
 
-    private void measure() throws IOException {
-        Map<Work, Map<String, double[]>> ratios = new LinkedHashMap<>();
-        for (int round = -1; round < ROUNDS; round++) {
-            for (Work work : Work.values()) {
-                Map<String, Double> rates = new LinkedHashMap<>();
-                List<String> names = new ArrayList<>(targets.keySet());
-                for (int i = 0; i < names.size(); i++) {
-                    String name = names.get((i + round + 1) % names.size());
-                    rates.put(name, work.perSecond(targets.getOrDefault(name, 0)));
-                }
-                if (round >= 0) { // the first one warms up
-                    for (String name : names) {
-                        ratios.computeIfAbsent(work, any -> new LinkedHashMap<>())
-                                        .computeIfAbsent(name, any -> new double[ROUNDS])[round] =
-                                name.equals("direct")
-                                        ? rates.getOrDefault(name, 0.0)
-                                        : rates.getOrDefault(name, 0.0) / rates.getOrDefault("direct", 1.0);
-                    }
-                }
-            }
-        }
-        ratios.forEach((work, sides) -> sides.forEach((name, values) -> print(work.title(), name, values)));
-    }
-
-    private static void print(String work, String name, double[] values) {
-        Arrays.sort(values);
+    private static void print(Work work, Target target, double[] rates, double[] baseline, double cpuSeconds) {
+        double[] ratios = new double[ROUNDS];
+        Arrays.setAll(ratios, round -> rates[round] / baseline[round]);
+        Arrays.sort(ratios);
         System.out.printf(
                 Locale.ROOT,
-                "%-28s %-10s %10.2f  (%.2f to %.2f)%n",
-                work,
-                name,
-                values[values.length / 2],
-                values[values.length / 4],
-                values[values.length * 3 / 4]);
+                "%-28s %-13s %8.0f/s  %5.2f (%.2f to %.2f) of %s%s%n",
+                work.title(),
+                target.name(),
+                Arrays.stream(rates).sorted().toArray()[ROUNDS / 2],
+                ratios[ROUNDS / 2],
+                ratios[ROUNDS / 4],
+                ratios[ROUNDS * 3 / 4],
+                BASELINE,
+                target.process() == null
+                        ? ""
+                        : String.format(
+                                Locale.ROOT, "  %6.2f CPU s per million", cpuSeconds * 1e6 / ROUNDS / work.count()));
     }
 }
