@@ -31,6 +31,7 @@
     <module>src/browser</module>
     <module>explorer</module>
     <module>net</module>
+    <module>src/netty</module>
     <module>src/serde</module>
     <module>src/testing</module>
     <module>src/api</module>
@@ -79,6 +80,8 @@
     <zstd.version>1.5.7-17</zstd.version>
     <!-- the version that kafka_2.13 brings log4j-core in -->
     <log4j.version>2.25.5</log4j.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <older-netty.version>4.1.141.Final</older-netty.version>
     <picocli.version>4.7.7</picocli.version>
     <record-builder.version>52</record-builder.version>
     <scram.version>3.4</scram.version>
@@ -129,6 +132,11 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-netty</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

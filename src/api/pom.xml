@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-netty</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-serde</artifactId>
       <scope>test</scope>
     </dependency>

@@ -55,6 +55,11 @@
       </dependency>
       <dependency>
         <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-netty</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-serde</artifactId>
         <version>${project.version}</version>
       </dependency>

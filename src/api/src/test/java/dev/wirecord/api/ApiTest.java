@@ -7,6 +7,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.netty.KafkaFrameDecoder;
 import dev.wirecord.serde.WirecordSerde;
 import dev.wirecord.testing.RoundTrip;
 import java.io.IOException;
@@ -46,6 +47,11 @@ class ApiTest {
     @Test
     void net() throws IOException {
         check("net.txt", describe(KafkaConnection.class, Members::of));
+    }
+
+    @Test
+    void netty() throws IOException {
+        check("netty.txt", describe(KafkaFrameDecoder.class, Members::of));
     }
 
     @Test

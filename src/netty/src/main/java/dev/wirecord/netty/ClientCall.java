@@ -1,0 +1,98 @@
+package dev.wirecord.netty;
+
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.filter.RequestMetrics;
+import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.filter.Response;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request of a client. It owns the request frame and all responses that the filters get for it, because whatever they
+ * produce can be a view of any of these. Only {@link #release} may be called outside the event loop.
+ */
+final class ClientCall {
+
+    private final ByteBuf frame;
+    private final long startNanos = System.nanoTime();
+    private final List<ByteBuf> responses = new ArrayList<>(1);
+    private final AtomicInteger references = new AtomicInteger(1);
+
+    private @Nullable Response response;
+    private Outcome outcome = Outcome.DISCONNECTED;
+
+    /** What {@link InFlightLimits} has counted for this call. */
+    long countedBytes;
+
+    int holds;
+
+    /** Takes ownership of the frame. The call starts with one reference. */
+    ClientCall(ByteBuf frame) {
+        this.frame = frame;
+        this.countedBytes = frame.readableBytes();
+    }
+
+    ByteBuffer frame() {
+        return frame.nioBuffer();
+    }
+
+    /** Takes ownership of a response frame. */
+    void keep(ByteBuf responseFrame) {
+        responses.add(responseFrame);
+    }
+
+    void retain() {
+        references.incrementAndGet();
+    }
+
+    void release() {
+        if (references.decrementAndGet() == 0) {
+            frame.release();
+            responses.forEach(ByteBuf::release);
+        }
+    }
+
+    void complete(Response result, Outcome how) {
+        response = result;
+        outcome = how;
+    }
+
+    /** Returns what the client gets, or null while the filters or the broker are at work. */
+    @Nullable Response response() {
+        return response;
+    }
+
+    /** Returns the metrics of a call whose response was written, or that needed none. */
+    RequestMetrics completed(int responseBytes) {
+        return metrics(responseBytes, outcome);
+    }
+
+    /** Returns the metrics of a call whose response, if there was one, never reached the socket. */
+    RequestMetrics aborted() {
+        return metrics(0, outcome == Outcome.RESPONDED ? Outcome.DISCONNECTED : outcome);
+    }
+
+    private RequestMetrics metrics(int responseBytes, Outcome how) {
+        int apiKey = -1;
+        int apiVersion = -1;
+        try {
+            // Not simply the first bytes, which in a raw SASL token are part of a secret.
+            Exchange exchange = new Conversation().request(frame());
+            if (!exchange.isToken()) {
+                apiKey = exchange.id().apiKey();
+                apiVersion = exchange.id().apiVersion();
+            }
+        } catch (KafkaCodecException e) {
+            // A malformed header names no API either.
+        }
+        Duration latency = Duration.ofNanos(System.nanoTime() - startNanos);
+        return new RequestMetrics(apiKey, apiVersion, frame.readableBytes(), responseBytes, latency, how);
+    }
+}

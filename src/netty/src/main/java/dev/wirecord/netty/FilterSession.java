@@ -1,0 +1,284 @@
+package dev.wirecord.netty;
+
+import dev.wirecord.net.filter.FilterCall;
+import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.RequestMetrics;
+import dev.wirecord.net.filter.Response;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one client's connection: starts calls as the limits allow, writes their responses in request order, and closes.
+ * Its methods are called on the event loop. Every change of state is a task of {@link SerialTasks}, so that filters, other
+ * handlers and other threads cannot interleave with one.
+ */
+final class FilterSession {
+
+    private static final Logger LOG = System.getLogger(KafkaFilterHandler.class.getName());
+
+    /** Bounds a graceful close if the client does not read, or the broker does not respond. */
+    private static final int CLOSE_TIMEOUT_SECONDS = 30;
+
+    private final ChannelHandlerContext ctx;
+    private final Supplier<FilterConnection> connector;
+    private final InFlightLimits limits;
+    private final @Nullable Consumer<? super RequestMetrics> listener;
+    private final SerialTasks tasks;
+    private final ForwardedRequests upstream;
+
+    /** Calls that no filter has seen yet. Reading pauses while there are any. */
+    private final Queue<ClientCall> waiting = new ArrayDeque<>(2);
+
+    /** Started calls whose response has not been written. */
+    private final Queue<ClientCall> started = new ArrayDeque<>(2);
+
+    private @Nullable FilterConnection connection;
+    private @Nullable ChannelFuture lastWrite;
+    private @Nullable Future<?> closeTimer;
+
+    private boolean previousForwarded = true;
+    private boolean inputEnded;
+    private boolean closed;
+
+    /** Whether a read or write is under way, so that Netty's own channelReadComplete or flush will follow. */
+    private boolean batching;
+
+    private boolean needsFlush;
+
+    /** @param connector returns the connection's filter state, updated for the next request */
+    FilterSession(
+            ChannelHandlerContext ctx,
+            Supplier<FilterConnection> connector,
+            InFlightLimits limits,
+            @Nullable Consumer<? super RequestMetrics> listener) {
+        this.ctx = ctx;
+        this.connector = connector;
+        this.limits = limits;
+        this.listener = listener;
+        this.tasks = new SerialTasks(ctx.executor(), this::advance, this::fail);
+        this.upstream = new ForwardedRequests(ctx, tasks, limits);
+    }
+
+    void read(ByteBuf frame) {
+        batch(() -> {
+            if (inputEnded) {
+                frame.release();
+            } else {
+                waiting.add(new ClientCall(frame));
+            }
+        });
+    }
+
+    void readComplete() {
+        tasks.submit(() -> upstream.completeRead(true));
+    }
+
+    void write(ByteBuf frame, ChannelPromise promise) {
+        batch(() -> receive(frame, promise));
+    }
+
+    void flush() {
+        tasks.submit(() -> needsFlush = true);
+    }
+
+    void writabilityChanged() {
+        tasks.submit(ctx::fireChannelWritabilityChanged);
+    }
+
+    /** Finishes the requests that have been read, and then closes. */
+    void endInput() {
+        tasks.submit(this::beginClose);
+    }
+
+    /** Forwards nothing more, writes the responses that the filters already have, and then closes. */
+    void closeGracefully() {
+        tasks.submit(this::endUpstream);
+    }
+
+    /** Ends all calls, and then runs {@code next}. */
+    void abort(Runnable next) {
+        tasks.submit(() -> {
+            endCalls();
+            if (closeTimer != null) {
+                closeTimer.cancel(false);
+            }
+            next.run();
+        });
+    }
+
+    private void batch(Runnable task) {
+        boolean outer = batching;
+        batching = true;
+        tasks.submit(task);
+        batching = outer;
+    }
+
+    private void receive(ByteBuf frame, ChannelPromise promise) {
+        if (!frame.isReadable()) { // Netty's idiom to close after all writes
+            frame.release();
+            promise.trySuccess();
+        } else if (upstream.isClosed()) {
+            frame.release();
+            promise.tryFailure(new ClosedChannelException());
+        } else {
+            try {
+                upstream.receive(frame);
+                promise.trySuccess();
+            } catch (RuntimeException e) {
+                endUpstream();
+                promise.tryFailure(e);
+                ctx.fireExceptionCaught(e);
+            }
+        }
+    }
+
+    /** Does whatever the last tasks have made possible. */
+    private void advance() {
+        writeResponses();
+        if (previousForwarded
+                && !waiting.isEmpty()
+                && limits.hasRoom()
+                && ctx.channel().isWritable()) {
+            start(waiting.remove());
+            return; // Starting submits tasks, after which this method runs again.
+        }
+        ctx.channel().config().setAutoRead(waiting.isEmpty());
+        boolean drained = inputEnded && !closed && waiting.isEmpty() && started.isEmpty();
+        if (!batching || drained) {
+            upstream.completeRead(false);
+            if (needsFlush) {
+                needsFlush = false;
+                ctx.flush();
+            }
+        }
+        if (drained) {
+            endCalls();
+            ChannelFuture written = lastWrite == null ? ctx.newSucceededFuture() : lastWrite;
+            written.addListener(future -> ctx.close());
+        }
+    }
+
+    private void start(ClientCall call) {
+        started.add(call);
+        limits.hold(call);
+        previousForwarded = false;
+        FilterConnection filters = connector.get();
+        connection = filters;
+        FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
+        call.retain();
+        var unused = filtered.released().thenRun(call::release);
+        unused = filtered.response()
+                .thenAccept(response -> tasks.submit(() -> {
+                    call.complete(response, filtered.outcome());
+                    if (response.isDisconnect()) {
+                        discardInput();
+                    }
+                }));
+        unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> previousForwarded = true));
+        // An asynchronous filter has submitted nothing yet.
+        tasks.submit(() -> {});
+    }
+
+    private void writeResponses() {
+        while (!started.isEmpty()) {
+            ClientCall call = started.element();
+            Response response = call.response();
+            if (response == null) {
+                return;
+            }
+            if (response.isDisconnect()) {
+                endStartedCalls();
+                return;
+            }
+            started.remove();
+            limits.drop(call);
+            try {
+                if (response.hasBody()) {
+                    writeResponse(call, response);
+                } else {
+                    report(() -> call.completed(0));
+                }
+            } finally {
+                call.release();
+            }
+        }
+    }
+
+    private void writeResponse(ClientCall call, Response response) {
+        call.retain();
+        ByteBuf frame = FrameBuffers.wrap(ctx.alloc(), response.buffers(), call::release);
+        int size = frame.readableBytes();
+        needsFlush = true;
+        call.retain();
+        lastWrite = ctx.write(frame).addListener(written -> {
+            report(() -> written.isSuccess() ? call.completed(size) : call.aborted());
+            call.release();
+            if (!written.isSuccess()) {
+                ctx.close();
+            }
+        });
+    }
+
+    private void report(Supplier<RequestMetrics> metrics) {
+        if (listener != null) {
+            try {
+                listener.accept(metrics.get());
+            } catch (RuntimeException | Error e) {
+                LOG.log(Level.WARNING, "The metrics listener failed", e);
+            }
+        }
+    }
+
+    private void beginClose() {
+        if (!inputEnded) {
+            inputEnded = true;
+            closeTimer = ctx.executor().schedule(() -> ctx.close(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void discardInput() {
+        beginClose();
+        waiting.forEach(ClientCall::release);
+        waiting.clear();
+    }
+
+    private void endUpstream() {
+        discardInput();
+        upstream.close();
+    }
+
+    private void endStartedCalls() {
+        if (connection != null) {
+            connection.close();
+        }
+        endUpstream();
+        for (ClientCall call = started.poll(); call != null; call = started.poll()) {
+            report(call::aborted);
+            call.release();
+        }
+    }
+
+    private void endCalls() {
+        closed = true;
+        inputEnded = true;
+        endStartedCalls();
+    }
+
+    private void fail(Throwable cause) {
+        endCalls();
+        ctx.fireExceptionCaught(cause);
+        var unused = ctx.close();
+    }
+}

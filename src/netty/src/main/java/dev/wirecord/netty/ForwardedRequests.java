@@ -1,0 +1,105 @@
+package dev.wirecord.netty;
+
+import dev.wirecord.net.filter.Request;
+import dev.wirecord.net.filter.Response;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Passes the requests that leave the last filter to the next handler, and matches its responses with them. */
+final class ForwardedRequests {
+
+    private record Pending(ClientCall call, Request request, CompletableFuture<Response> response) {}
+
+    private final ChannelHandlerContext ctx;
+    private final SerialTasks tasks;
+    private final InFlightLimits limits;
+    private final Queue<Pending> pending = new ArrayDeque<>(2);
+    private boolean needsReadComplete;
+    private boolean closed;
+
+    ForwardedRequests(ChannelHandlerContext ctx, SerialTasks tasks, InFlightLimits limits) {
+        this.ctx = ctx;
+        this.tasks = tasks;
+        this.limits = limits;
+    }
+
+    /** Forwards a request. This is the only method that may be called outside the event loop. */
+    CompletionStage<Response> send(ClientCall call, Request request) {
+        CompletableFuture<Response> response = new CompletableFuture<>();
+        if (!tasks.submit(() -> forward(new Pending(call, request, response)))) {
+            response.complete(Response.disconnect());
+        }
+        return response;
+    }
+
+    private void forward(Pending next) {
+        if (closed) {
+            next.response().complete(Response.disconnect());
+            return;
+        }
+        ClientCall call = next.call();
+        call.retain();
+        limits.hold(call);
+        ByteBuf frame;
+        try {
+            frame = FrameBuffers.wrap(ctx.alloc(), next.request().buffers(), () -> {
+                call.release();
+                // Later, because this runs in the middle of another channel's flush.
+                tasks.submitLater(() -> limits.drop(call));
+            });
+        } catch (RuntimeException | OutOfMemoryError e) {
+            next.response().complete(Response.disconnect());
+            throw e;
+        }
+        needsReadComplete = true;
+        ctx.fireChannelRead(frame);
+        // Even a response that the next handler has just written is only queued behind this task.
+        if (next.request().expectsResponse()) {
+            pending.add(next);
+        } else {
+            next.response().complete(Response.none());
+        }
+    }
+
+    /**
+     * Gives a frame to the filters that wait for the oldest request's response, and takes ownership of it in any case.
+     *
+     * @throws RuntimeException if it is not that response
+     */
+    void receive(ByteBuf frame) {
+        Pending oldest = pending.peek();
+        if (oldest == null) {
+            frame.release();
+            throw new IllegalStateException("a response was written, but no forwarded request is waiting for one");
+        }
+        oldest.call().keep(frame);
+        Response response = oldest.request().responseFrom(frame.nioBuffer());
+        pending.remove();
+        limits.addBytes(oldest.call(), frame.readableBytes());
+        oldest.response().complete(response);
+    }
+
+    /** Tells the next handler to flush what it was given, also if that was outside a read. */
+    void completeRead(boolean force) {
+        if (needsReadComplete || force) {
+            needsReadComplete = false;
+            ctx.fireChannelReadComplete();
+        }
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Ends all unanswered and later requests with {@link Response#disconnect()}. */
+    void close() {
+        closed = true;
+        for (Pending next = pending.poll(); next != null; next = pending.poll()) {
+            next.response().complete(Response.disconnect());
+        }
+    }
+}

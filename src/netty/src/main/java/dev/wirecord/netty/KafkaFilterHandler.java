@@ -1,0 +1,245 @@
+package dev.wirecord.netty;
+
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.RequestMetrics;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.UnsupportedMessageTypeException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link FilterChain} in the pipeline of a client's channel. Use one instance per channel.
+ *
+ * <pre>{@code
+ * channel.pipeline().addLast(new KafkaFrameDecoder(), KafkaFilterHandler.builder(chain).build(), relay);
+ * }</pre>
+ *
+ * <p><b>Requests</b> pass through the filters and reach the next handler as {@link ByteBuf} frames, as do the filters' own
+ * requests. That handler must release each frame, normally by writing it to a broker, and flush in {@code
+ * channelReadComplete}. It writes one response frame for each request, in order, except for Produce with {@code acks=0}.
+ *
+ * <p><b>Responses</b> pass through the filters and leave in request order. The future of a write completes when the filters
+ * have been given the frame, which may never reach the client. From then on this handler owns the buffer.
+ *
+ * <p><b>Back pressure.</b> This handler controls the channel's {@code autoRead}. It stops reading while the channel is not
+ * writable, while a filter delays a request, and at the {@linkplain Builder#maxInFlightRequests in-flight limits}. A relay
+ * should stop reading from its broker while the client's channel is not writable.
+ *
+ * <p><b>Closing.</b> When the client closes its side or an earlier handler fails, the requests that have been read are
+ * finished and the channel is then closed; this handler enables {@link ChannelOption#ALLOW_HALF_CLOSURE} for that. {@code
+ * close()} forwards nothing more, but first sends the responses that were written before it. Either waits at most 30 seconds.
+ *
+ * <p>Filters are called on the event loop, and may complete on any thread. They see the client certificate that an {@link
+ * SslHandler} in the pipeline has verified.
+ */
+public final class KafkaFilterHandler extends ChannelDuplexHandler {
+
+    private final FilterChain chain;
+    private final OptionalInt brokerId;
+    private final InFlightLimits limits;
+    private final @Nullable Consumer<? super RequestMetrics> listener;
+
+    private volatile @Nullable String principal;
+    private @Nullable FilterSession session;
+    private @Nullable FilterConnection connection;
+
+    private KafkaFilterHandler(Builder builder) {
+        this.chain = builder.chain;
+        this.brokerId = builder.brokerId;
+        this.limits = new InFlightLimits(builder.maxInFlightRequests, builder.maxInFlightBytes);
+        this.listener = builder.listener;
+    }
+
+    /** Returns a builder for handlers that run {@code chain}. */
+    public static Builder builder(FilterChain chain) {
+        return new Builder(Objects.requireNonNull(chain, "chain"));
+    }
+
+    /** Sets the principal that filters see from the next request on, after SASL authentication has succeeded. Thread-safe. */
+    public void setPrincipal(String authenticated) {
+        principal = Objects.requireNonNull(authenticated, "authenticated");
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        // Otherwise the end of input destroys the pipeline while requests with acks=0 are still in the filters.
+        ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        session = new FilterSession(ctx, () -> connection(ctx), limits, listener);
+    }
+
+    private FilterSession session() {
+        return Objects.requireNonNull(session, "the handler is not in a pipeline");
+    }
+
+    /** Connects at the first request, because the TLS handshake is complete by then. */
+    private FilterConnection connection(ChannelHandlerContext ctx) {
+        if (connection == null) {
+            SocketAddress remote = ctx.channel().remoteAddress();
+            connection = chain.connect(
+                    remote instanceof InetSocketAddress inet
+                            ? inet
+                            : InetSocketAddress.createUnresolved(String.valueOf(remote), 0));
+            brokerId.ifPresent(connection::setBrokerId);
+            clientCertificate(ctx).ifPresent(connection::setClientCertificate);
+        }
+        String authenticated = principal;
+        if (authenticated != null) {
+            connection.setPrincipal(authenticated);
+        }
+        return connection;
+    }
+
+    private static Optional<X509Certificate> clientCertificate(ChannelHandlerContext ctx) {
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        try {
+            return tls != null && tls.engine().getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
+                    ? Optional.of(leaf)
+                    : Optional.empty();
+        } catch (SSLPeerUnverifiedException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (message instanceof ByteBuf frame) {
+            session().read(frame);
+        } else {
+            ctx.fireChannelRead(message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        session().readComplete();
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        if (message instanceof ByteBuf frame) {
+            session().write(frame, promise);
+        } else {
+            // Passing it on would bypass the filters and the response order.
+            promise.tryFailure(new UnsupportedMessageTypeException(message, ByteBuf.class));
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        session().flush();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        session().writabilityChanged();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            session().endInput();
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        session().endInput();
+        ctx.fireExceptionCaught(cause);
+    }
+
+    @Override
+    public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+        ctx.channel().closeFuture().addListener(closed -> promise.trySuccess());
+        session().closeGracefully();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        session().abort(ctx::fireChannelInactive);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        // An open channel without this handler would bypass the filters.
+        session().abort(ctx::close);
+    }
+
+    /** Configures handlers. A builder that is no longer changed can build them from any thread. */
+    public static final class Builder {
+
+        private final FilterChain chain;
+        private OptionalInt brokerId = OptionalInt.empty();
+        private int maxInFlightRequests = 128;
+        private long maxInFlightBytes = 8 << 20;
+        private @Nullable Consumer<? super RequestMetrics> listener;
+
+        private Builder(FilterChain chain) {
+            this.chain = chain;
+        }
+
+        /** Sets the node id of the broker that the connection leads to, which filters can read. By default there is none. */
+        public Builder brokerId(int id) {
+            brokerId = OptionalInt.of(id);
+            return this;
+        }
+
+        /**
+         * Sets how many requests of a connection may be in flight; 128 by default. A request is in flight until its response
+         * has been written to the channel and the next handler has released its frame.
+         *
+         * @throws IllegalArgumentException if the count is not positive
+         */
+        public Builder maxInFlightRequests(int count) {
+            requirePositive("maxInFlightRequests", count);
+            maxInFlightRequests = count;
+            return this;
+        }
+
+        /**
+         * Sets the size of the in-flight requests and their responses at which no further request starts; 8 MiB by default. A
+         * single frame may be larger.
+         *
+         * @throws IllegalArgumentException if the size is not positive
+         */
+        public Builder maxInFlightBytes(long bytes) {
+            requirePositive("maxInFlightBytes", bytes);
+            maxInFlightBytes = bytes;
+            return this;
+        }
+
+        /** Sets a listener that is called on the event loop when a request that entered the chain ends. It must not block. */
+        public Builder metrics(Consumer<? super RequestMetrics> newListener) {
+            listener = Objects.requireNonNull(newListener, "listener");
+            return this;
+        }
+
+        /** Creates the handler for one channel. */
+        public KafkaFilterHandler build() {
+            return new KafkaFilterHandler(this);
+        }
+
+        private static void requirePositive(String name, long value) {
+            if (value <= 0) {
+                throw new IllegalArgumentException(name + " must be positive, but was " + value);
+            }
+        }
+    }
+}

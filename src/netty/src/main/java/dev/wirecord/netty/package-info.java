@@ -1,0 +1,9 @@
+/**
+ * Netty handlers for Kafka's protocol. {@link dev.wirecord.netty.KafkaFrameDecoder} splits a stream into frames, {@link
+ * dev.wirecord.netty.KafkaFrameEncoder} writes frames without copying their records, and {@link
+ * dev.wirecord.netty.KafkaFilterHandler} runs a filter chain. They work with Netty 4.1 and 4.2.
+ */
+@NullMarked
+package dev.wirecord.netty;
+
+import org.jspecify.annotations.NullMarked;

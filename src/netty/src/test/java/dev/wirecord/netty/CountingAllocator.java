@@ -1,0 +1,38 @@
+package dev.wirecord.netty;
+
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Adds up the initial capacities of the buffers that a channel allocates, which shows whether something was copied. */
+final class CountingAllocator extends AbstractByteBufAllocator {
+
+    private final AtomicLong allocated = new AtomicLong();
+
+    CountingAllocator() {
+        super(true);
+    }
+
+    long allocatedBytes() {
+        return allocated.get();
+    }
+
+    @Override
+    protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
+        allocated.addAndGet(initialCapacity);
+        return ByteBufAllocator.DEFAULT.heapBuffer(initialCapacity, maxCapacity);
+    }
+
+    @Override
+    protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+        allocated.addAndGet(initialCapacity);
+        return ByteBufAllocator.DEFAULT.directBuffer(initialCapacity, maxCapacity);
+    }
+
+    /** Returns true, so that a socket channel makes its copies with this allocator. */
+    @Override
+    public boolean isDirectBufferPooled() {
+        return true;
+    }
+}
