@@ -1,100 +1,128 @@
 package org.example;
 
-import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.*;
-import dev.wirecord.frame.*;
-import io.netty.bootstrap.*;
-import io.netty.buffer.*;
-import io.netty.channel.*;
-import io.netty.channel.socket.nio.*;
-import java.net.SocketAddress;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
+import dev.wirecord.conversation.BrokerAddress;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.netty.KafkaFilterHandler;
+import dev.wirecord.netty.KafkaFrameDecoder;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
-/** Stands before a broker that advertises the gateway's address, and lets nobody delete topics. */
-public final class Gateway {
+/**
+ * Runs filters in front of a Kafka cluster, with a bootstrap port and one port per broker. All that it knows comes from its
+ * config, so any number of instances can serve the same cluster.
+ */
+public final class Gateway implements AutoCloseable {
 
-    private static final Frames FRAMES = new Frames(CodecRegistry.load());
-    private static final ErrorResponses ERRORS = new ErrorResponses(CodecRegistry.load());
+    /** Leads from a port of the gateway to a broker. Port 0 picks a free one. */
+    public record Route(int port, int brokerId, InetSocketAddress broker) {}
 
-    public static ChannelFuture start(EventLoopGroup threads, SocketAddress address, SocketAddress broker) {
-        return new ServerBootstrap()
+    private final EventLoopGroup threads =
+            new MultiThreadIoEventLoopGroup(Runtime.getRuntime().availableProcessors(), NioIoHandler.newFactory());
+    private final Map<Integer, Integer> portsByBrokerId = new ConcurrentHashMap<>();
+    private final String host;
+    private final SSLContext tls;
+    private final int bootstrapPort;
+
+    /**
+     * Starts a gateway.
+     *
+     * @param bootstrap the bootstrap address; all ports are bound to its host, and advertised with it
+     * @param routes one for each broker of the cluster
+     * @param tls the gateway's key and the client certificates that it trusts, one of which is required; null for plaintext
+     */
+    public Gateway(InetSocketAddress bootstrap, List<Route> routes, SSLContext tls, List<Filter> filters) {
+        this.host = bootstrap.getHostString();
+        this.tls = tls;
+        try {
+            if (routes.isEmpty()) {
+                throw new IllegalArgumentException("routes must have an entry for each broker, but was empty");
+            }
+            FilterChain chain = withAddressRewriting(filters);
+            for (Route route : routes) {
+                int port = listen(
+                        route.port(), KafkaFilterHandler.builder(chain).brokerId(route.brokerId()), route::broker);
+                portsByBrokerId.put(route.brokerId(), port);
+            }
+            // Round robin, so that a client's next attempt gets past a broker that is down.
+            AtomicInteger turn = new AtomicInteger();
+            Supplier<InetSocketAddress> anyBroker =
+                    () -> routes.get(Math.floorMod(turn.getAndIncrement(), routes.size()))
+                            .broker();
+            this.bootstrapPort = listen(bootstrap.getPort(), KafkaFilterHandler.builder(chain), anyBroker);
+        } catch (Exception e) { // Netty throws BindException without declaring it
+            close();
+            throw e;
+        }
+    }
+
+    /** Returns the value for clients' {@code bootstrap.servers}. */
+    public String bootstrapServers() {
+        return host + ":" + bootstrapPort;
+    }
+
+    private FilterChain withAddressRewriting(List<Filter> filters) {
+        List<Filter> all = new ArrayList<>(filters);
+        all.add(
+                0,
+                (request, context, next) ->
+                        next.send(request).thenApply(response -> response.withBrokerAddresses(this::advertise)));
+        return FilterChain.of(all);
+    }
+
+    private BrokerAddress advertise(BrokerAddress broker) {
+        Integer port = portsByBrokerId.get(broker.nodeId());
+        if (port == null) { // With the broker's own address, clients would bypass the gateway.
+            throw new IllegalStateException("there is no route for broker " + broker.nodeId());
+        }
+        return broker.at(host, port);
+    }
+
+    private int listen(int port, KafkaFilterHandler.Builder filters, Supplier<InetSocketAddress> broker) {
+        Channel server = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel client) {
-                        connect(client, broker);
+                        if (tls != null) {
+                            client.pipeline().addLast(newSslHandler());
+                        }
+                        client.pipeline().addLast(new KafkaFrameDecoder(), filters.build(), new Relay(broker.get()));
                     }
                 })
-                .bind(address);
-    }
-
-    private static void connect(Channel client, SocketAddress broker) {
-        Conversation conversation = new Conversation();
-        client.config().setAutoRead(false);
-        Channel upstream = new Bootstrap()
-                .group(client.eventLoop())
-                .channel(NioSocketChannel.class)
-                .handler(new FrameHandler(client, frame -> {
-                    Exchange exchange = conversation.response(frame);
-                    conversation.answer(exchange, frame).forEach(ready -> write(client, ready));
-                }))
-                .connect(broker)
-                .addListener(connected -> client.config().setAutoRead(true))
+                .bind(host, port)
+                .syncUninterruptibly()
                 .channel();
-        client.pipeline().addLast(new FrameHandler(upstream, frame -> {
-            Exchange exchange = conversation.request(frame);
-            if (exchange.id().apiKey() == ApiKeys.DELETE_TOPICS) {
-                conversation.answer(exchange, refusal(exchange)).forEach(ready -> write(client, ready));
-            } else {
-                write(upstream, frame);
-            }
-        }));
+        return ((InetSocketAddress) server.localAddress()).getPort();
     }
 
-    private static ByteBuffer refusal(Exchange exchange) {
-        RequestId id = exchange.id();
-        Object request = exchange.request(FRAMES).body();
-        Object error = ERRORS.create(request, id.apiVersion(), KafkaError.POLICY_VIOLATION)
-                .orElseThrow();
-        return ByteBuffer.wrap(
-                FRAMES.encodeResponse(id.apiKey(), id.apiVersion(), new ResponseHeader(id.correlationId()), error));
+    private SslHandler newSslHandler() {
+        SSLEngine engine = tls.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setNeedClientAuth(true);
+        return new SslHandler(engine);
     }
 
-    private static void write(Channel channel, ByteBuffer frame) {
-        channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
-    }
-
-    /** Cuts what arrives into frames, and pauses and ends the other side with this one. */
-    private static final class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
-        private final FrameDecoder decoder = new FrameDecoder();
-        private final Channel other;
-        private final Consumer<ByteBuffer> frames;
-
-        FrameHandler(Channel other, Consumer<ByteBuffer> frames) {
-            this.other = other;
-            this.frames = frames;
-        }
-
-        @Override
-        protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
-            decoder.feed(bytes.nioBuffer()).forEach(frames);
-        }
-
-        @Override
-        public void channelWritabilityChanged(ChannelHandlerContext context) {
-            other.config().setAutoRead(context.channel().isWritable());
-        }
-
-        @Override
-        public void channelUnregistered(ChannelHandlerContext context) {
-            other.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            context.close();
-        }
+    /** Closes all ports and connections, and waits for the threads to end. */
+    @Override
+    public void close() {
+        threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
     }
 }

@@ -3,111 +3,118 @@ package org.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.kafka.DeleteTopicsRequest;
-import dev.wirecord.kafka.MetadataRequest;
-import dev.wirecord.kafka.MetadataResponseBuilder;
-import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
-import dev.wirecord.kafka.MetadataResponse_MetadataResponsePartitionBuilder;
-import dev.wirecord.kafka.MetadataResponse_MetadataResponseTopicBuilder;
-import dev.wirecord.kafka.ProduceRequest;
-import dev.wirecord.kafka.ProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
-import dev.wirecord.net.KafkaServer;
-import io.netty.channel.Channel;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import java.net.InetAddress;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.filter.Filter;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client of an older Kafka, a broker made of rules, and the gateway between them. */
+/** The gateway's transport, between kafka-clients and a mock cluster of three brokers. */
 class GatewayTest {
 
-    private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private KafkaServer broker;
-    private Channel gateway;
-    private String address;
+    private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
 
-    @BeforeEach
-    void start() {
-        broker = KafkaServer.start();
-        InetSocketAddress upstream = new InetSocketAddress(
-                InetAddress.getLoopbackAddress(),
-                Integer.parseInt(broker.address().split(":")[1]));
-        gateway = Gateway.start(threads, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), upstream)
-                .syncUninterruptibly()
-                .channel();
-        int port = ((InetSocketAddress) gateway.localAddress()).getPort();
-        address = "127.0.0.1:" + port;
-        broker.on(MetadataRequest.class)
-                .answer(request -> new MetadataResponseBuilder()
-                        .clusterId("test")
-                        .controllerId(1)
-                        .brokers(List.of(new MetadataResponse_MetadataResponseBrokerBuilder()
-                                .nodeId(1)
-                                .host("127.0.0.1")
-                                .port(port)
-                                .build()))
-                        .topics(List.of(new MetadataResponse_MetadataResponseTopicBuilder()
-                                .name("orders")
-                                .partitions(List.of(new MetadataResponse_MetadataResponsePartitionBuilder()
-                                        .leaderId(1)
-                                        .build()))
-                                .build()))
-                        .build());
-        broker.on(DeleteTopicsRequest.class).answer(request -> {
-            throw new AssertionError("a topic is deleted");
-        });
+    private final MockBroker cluster = MockBroker.builder().brokers(3).start();
+    private final List<Gateway.Route> routes = routes(cluster);
+
+    private static List<Gateway.Route> routes(MockBroker cluster) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.address()))) {
+            return admin.describeCluster().nodes().toCompletionStage().toCompletableFuture().join().stream()
+                    .map(node -> new Gateway.Route(0, node.id(), new InetSocketAddress(node.host(), node.port())))
+                    .toList();
+        }
+    }
+
+    private static KafkaProducer<String, String> producer(Gateway gateway, String acks) {
+        Map<String, Object> config = Map.of("bootstrap.servers", gateway.bootstrapServers(), "acks", acks);
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }
 
     @AfterEach
     void stop() {
-        gateway.close();
-        broker.close();
-        threads.shutdownGracefully();
+        cluster.close();
     }
 
     @Test
-    void nobodyDeletesTopics() {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
-            ExecutionException refusal = assertThrows(
-                    ExecutionException.class,
-                    () -> admin.deleteTopics(List.of("orders")).all().get());
-            assertInstanceOf(PolicyViolationException.class, refusal.getCause());
+    void requestsForEveryBrokerPassTheFilters() throws Exception {
+        cluster.topic("orders").create(3);
+        Set<Integer> brokers = ConcurrentHashMap.newKeySet();
+        Filter observer = (request, context, next) -> {
+            if (request.apiKey() == ApiKeys.PRODUCE) {
+                brokers.add(context.brokerId().orElseThrow());
+            }
+            return next.send(request);
+        };
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, null, List.of(observer));
+                KafkaProducer<String, String> producer = producer(gateway, "all")) {
+            for (int partition = 0; partition < 3; partition++) {
+                producer.send(new ProducerRecord<>("orders", partition, null, "x".repeat(500_000)))
+                        .get(30, TimeUnit.SECONDS);
+            }
         }
-        assertEquals(List.of(), broker.exchanges().of(DeleteTopicsRequest.class));
+        assertEquals(3, brokers.size());
+        assertEquals(3, cluster.topic("orders").records().size());
     }
 
     @Test
-    void everythingElsePasses() throws Exception {
-        broker.on(ProduceRequest.class)
-                .answer(request -> new ProduceResponseBuilder()
-                        .responses(List.of(new ProduceResponse_TopicProduceResponseBuilder()
-                                .name("orders")
-                                .partitionResponses(List.of(new ProduceResponse_PartitionProduceResponseBuilder()
-                                        .baseOffset(41)
-                                        .build()))
-                                .build()))
-                        .build());
-        Map<String, Object> settings = Map.of("bootstrap.servers", address, "enable.idempotence", false);
-        try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+    void recordsWithoutAcksArriveAfterTheProducerHasClosed() {
+        cluster.topic("orders").create(3);
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, null, List.of())) {
+            try (KafkaProducer<String, String> producer = producer(gateway, "0")) {
+                for (int i = 0; i < 5000; i++) {
+                    producer.send(new ProducerRecord<>("orders", "x".repeat(1000)));
+                }
+            }
             assertEquals(
-                    41,
-                    producer.send(new ProducerRecord<>("orders", "hello")).get().offset());
+                    5000,
+                    cluster.topic("orders").await(5000, Duration.ofSeconds(30)).size());
+        }
+    }
+
+    @Test
+    void bootstrapsPastBrokersThatAreDown() {
+        cluster.stopBroker(routes.get(0).brokerId());
+        cluster.stopBroker(routes.get(1).brokerId());
+        Filter noDeletion = (request, context, next) -> request.apiKey() == ApiKeys.DELETE_TOPICS
+                ? context.reject(KafkaError.POLICY_VIOLATION)
+                : next.send(request);
+        cluster.topic("orders").create(1);
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, null, List.of(noDeletion));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", gateway.bootstrapServers()))) {
+            ExecutionException rejection = assertThrows(
+                    ExecutionException.class,
+                    () -> admin.deleteTopics(List.of("orders")).all().get(30, TimeUnit.SECONDS));
+            assertInstanceOf(PolicyViolationException.class, rejection.getCause());
+        }
+        assertTrue(cluster.topic("orders").exists());
+    }
+
+    @Test
+    void neverRevealsABrokerWithoutARoute() {
+        try (Gateway gateway = new Gateway(ANY_PORT, routes.subList(0, 2), null, List.of());
+                KafkaConnection client = KafkaConnection.open(gateway.bootstrapServers())) {
+            MetadataResponse response =
+                    client.send(new MetadataRequestBuilder().build()).join();
+            assertEquals(List.of(), List.copyOf(response.brokers()));
         }
     }
 }
