@@ -57,8 +57,12 @@ class ArchitectureTest {
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
             Map.entry("codec", Set.of("error", "io", "schema", "walk")),
             Map.entry("compression", Set.of("error", "io")),
-            Map.entry("conversation", Set.of("codec", "error", "explain", "frame", "io", "plan", "record", "rejection", "schema")),
-            Map.entry("entity", Set.of("codec", "conversation", "error", "explain", "frame", "io", "plan", "rejection", "schema")),
+            Map.entry(
+                    "conversation",
+                    Set.of("codec", "error", "explain", "frame", "io", "plan", "record", "rejection", "schema")),
+            Map.entry(
+                    "entity",
+                    Set.of("codec", "conversation", "error", "explain", "frame", "io", "plan", "rejection", "schema")),
             Map.entry("explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk")),
             Map.entry("frame", Set.of("codec", "error", "io", "schema", "type")),
             Map.entry("io", Set.of("error", "record", "type")),

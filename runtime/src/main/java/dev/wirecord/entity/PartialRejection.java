@@ -111,7 +111,8 @@ public final class PartialRejection {
             remaining.put(SESSION_EPOCH, FINAL_EPOCH);
         }
         if (!ALWAYS_FORWARDED.contains(id.apiKey()) && split.arrays().stream().allMatch(SplitArray::isEmptied)) {
-            boolean isAcksZero = id.apiKey() == ApiKeys.PRODUCE && Short.valueOf((short) 0).equals(values.get("Acks"));
+            boolean isAcksZero =
+                    id.apiKey() == ApiKeys.PRODUCE && Short.valueOf((short) 0).equals(values.get("Acks"));
             return new PartialRejection(null, isAcksZero ? null : errorsOnly(id, response.schema(), split));
         }
         ByteBuffer request = withBody(plan, frame, start, new FieldValues(remaining, values.unknownTags()));

@@ -84,7 +84,8 @@ final class RequestSplitter {
 
     private SplitArray split(Scope scope, Slot slot, List<Object> kept) {
         StructSchema result = Objects.requireNonNull(slot.responseField().struct());
-        FieldSchema source = Objects.requireNonNull(scope.plan().field(slot.name())).schema();
+        FieldSchema source =
+                Objects.requireNonNull(scope.plan().field(slot.name())).schema();
         FieldType type = ((ArrayType) source.type()).element();
         List<?> elements = (List<?>) scope.values().get(slot.name());
         String key = parts.keyField(result);

@@ -46,7 +46,8 @@ record SplitStruct(FieldValues remaining, List<SplitArray> arrays) {
                 SplitStruct split = unmerged.remove(element.get(keyField));
                 kept.add(split == null ? element : split.merge(element, hasSession));
             }
-            // Each error takes the index of its request element, because results such as those of CreateAcls have no key.
+            // Each error takes the index of its request element, because results such as those of CreateAcls have no
+            // key.
             List<FieldValues> merged = new ArrayList<>();
             Iterator<FieldValues> others = kept.iterator();
             for (int i = 0; i < size; i++) {
