@@ -142,7 +142,8 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     private <Q, R> RecordedExchange<Q, R> awaitAny(
             Class<Q> request, Predicate<? super RecordedExchange<Q, R>> condition, Duration limit) {
         if (!log.keepsHistory()) {
-            throw new IllegalStateException("await needs the history of exchanges, which history(false) has turned off");
+            throw new IllegalStateException(
+                    "await needs the history of exchanges, which history(false) has turned off");
         }
         long end = System.nanoTime() + limit.toNanos();
         while (true) {

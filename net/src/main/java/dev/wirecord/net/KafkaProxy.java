@@ -39,7 +39,11 @@ public final class KafkaProxy implements ScriptedBroker {
     private final Map<Integer, ProxiedBroker> proxiedBrokers = new ConcurrentHashMap<>();
 
     KafkaProxy(
-            List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls, CodecRegistry registry, PipelineConfig pipeline) {
+            List<Endpoint> brokers,
+            ListenerConfig listener,
+            @Nullable SSLContext clusterTls,
+            CodecRegistry registry,
+            PipelineConfig pipeline) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
         server = new ProxyServer(brokers, listener, clusterTls, dispatcher);

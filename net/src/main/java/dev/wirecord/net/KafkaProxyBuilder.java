@@ -38,8 +38,7 @@ public final class KafkaProxyBuilder {
     private @Nullable SSLContext clusterTls;
     private @Nullable CodecRegistry registry;
     private PipelineConfig pipeline = PipelineConfig.DEFAULT;
-    private ConnectionLimits limits =
-            ConnectionLimits.DEFAULT.withMaxRequestBytes(Catalog.LIMITS.maxFrameBytes());
+    private ConnectionLimits limits = ConnectionLimits.DEFAULT.withMaxRequestBytes(Catalog.LIMITS.maxFrameBytes());
 
     KafkaProxyBuilder(List<Endpoint> brokers) {
         this.brokers = brokers;
@@ -173,6 +172,7 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxy start() {
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
-        return new KafkaProxy(brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline);
+        return new KafkaProxy(
+                brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline);
     }
 }

@@ -53,7 +53,8 @@ public final class KafkaServer implements ScriptedBroker {
                 listener,
                 client -> {
                     ClientSocket socket = new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher);
-                    socket.serve(new ServerConnection(socket.session(), dispatcher, offered, authenticators.get(), Fallback.NONE));
+                    socket.serve(new ServerConnection(
+                            socket.session(), dispatcher, offered, authenticators.get(), Fallback.NONE));
                 },
                 dispatcher.threads());
     }

@@ -99,7 +99,8 @@ final class AuthorizingFilter implements Filter {
             }
             KafkaError error =
                     entity.name().map(name -> ofName(entity.type(), name)).orElse(KafkaError.NONE);
-            boolean needsId = error == KafkaError.NONE && (isRequest || entity.name().isEmpty());
+            boolean needsId =
+                    error == KafkaError.NONE && (isRequest || entity.name().isEmpty());
             return needsId ? entity.topicId().map(this::ofId).orElse(KafkaError.NONE) : error;
         }
 

@@ -1,6 +1,7 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -124,6 +125,13 @@ public final class FilterCall {
     }
 
     private Response failure(Request failed, Throwable cause) {
+        try {
+            failed.body();
+        } catch (MalformedMessageException e) {
+            // The client's fault, which needs no stack trace. Unlike the cause, this message quotes no secrets.
+            LOG.log(Level.INFO, "Closing the connection from " + connection.remoteAddress() + ": " + e.getMessage());
+            return Response.disconnect();
+        }
         LOG.log(Level.WARNING, "Failed to filter " + failed + " from " + connection.remoteAddress(), cause);
         return failed.error(KafkaError.UNKNOWN_SERVER_ERROR);
     }

@@ -99,7 +99,8 @@ public final class Response {
             return this;
         }
         Request request = content.request();
-        return of(request, new FrameParts(request.codecs().entities().rename(request.entityContext(), frame(), mapper)));
+        return of(
+                request, new FrameParts(request.codecs().entities().rename(request.entityContext(), frame(), mapper)));
     }
 
     ByteBuffer frame() {
@@ -116,8 +117,8 @@ public final class Response {
             return this;
         }
         Request request = content.request();
-        ByteBuffer replaced = new BrokerAddresses(request.codecs().registry(), replacement)
-                .replace(request.id(), frame());
+        ByteBuffer replaced =
+                new BrokerAddresses(request.codecs().registry(), replacement).replace(request.id(), frame());
         return of(request, new FrameParts(replaced));
     }
 

@@ -3,9 +3,12 @@ package dev.wirecord.net.filter;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.VersionedCodec;
-import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.schema.MessageType;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,6 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 final class TypedAdapter<Q, R> implements Filter {
 
     private record Decoded(Response response, ResponseFrame<?> frame) {}
+
+    private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
 
     private final Class<Q> type;
     private final TypedFilter<Q, R> filter;
@@ -76,7 +81,7 @@ final class TypedAdapter<Q, R> implements Filter {
             return cast(response.body());
         }
         VersionedCodec<?> codec = request.codecs().registry().response(request.apiKey(), request.apiVersion());
-        return cast(codec.decode(SmallestMessage.body(codec.codec().schema(), request.apiVersion())));
+        return cast(codec.decode(ValueWriter.write(codec.codec().schema(), request.apiVersion(), DEFAULTS)));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the registry pairs requests with their responses

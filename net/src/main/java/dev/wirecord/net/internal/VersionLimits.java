@@ -85,7 +85,8 @@ public final class VersionLimits {
     }
 
     /** Lowers the versions of ApiVersions and of the APIs with addresses or rules. Others pass undecoded in any version. */
-    public static ApiVersionsResponse narrow(ApiVersionsResponse offer, CodecRegistry registry, Set<Integer> apisWithRules) {
+    public static ApiVersionsResponse narrow(
+            ApiVersionsResponse offer, CodecRegistry registry, Set<Integer> apisWithRules) {
         return ApiVersionsResponseBuilder.from(offer)
                 .apiKeys(offer.apiKeys().stream()
                         .map(api -> lower(api, highest(api.apiKey(), registry, apisWithRules)))

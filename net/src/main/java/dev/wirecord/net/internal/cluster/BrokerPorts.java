@@ -47,8 +47,10 @@ public final class BrokerPorts {
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
                         client -> {
-                            ClientSocket socket = new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher);
-                            socket.serve(new ServerConnection(socket.session(), dispatcher, offered, authenticators.get(), fallback));
+                            ClientSocket socket =
+                                    new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher);
+                            socket.serve(new ServerConnection(
+                                    socket.session(), dispatcher, offered, authenticators.get(), fallback));
                         },
                         dispatcher.threads(),
                         lock));

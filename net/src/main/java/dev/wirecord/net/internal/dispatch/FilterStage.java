@@ -48,15 +48,13 @@ public final class FilterStage implements Handler {
     public CompletionStage<Response> handle(Request request) throws IOException {
         session.principal().ifPresent(filters::setPrincipal);
         FilterCall call = filters.handle(request.exchange().frame(), outgoing -> forward(request, outgoing));
-        // Like every stage, it returns only when the request has been passed on, which authentication and closing rely on.
+        // Like every stage, it returns only when the request has been passed on, which authentication and closing rely
+        // on.
         session.await(call.forwarded().toCompletableFuture());
         if (!nextCalls.awaitIdle()) {
             throw new IOException("closed while a request was waiting");
         }
-        Throwable reason = closeReason;
-        if (reason != null) {
-            throw reason instanceof IOException known ? known : new IOException(reason.getMessage(), reason);
-        }
+        rethrow(closeReason);
         return call.response().thenApply(response -> {
             if (call.outcome() == Outcome.FAILED || call.outcome() == Outcome.TIMED_OUT) {
                 request.markFailed(call.outcome());
@@ -67,6 +65,18 @@ public final class FilterStage implements Handler {
             // Closing during a drain would lose the requests with acks=0 that follow.
             return response.isDisconnect() && !session.isDraining() ? Response.close() : Response.none();
         });
+    }
+
+    private static void rethrow(@Nullable Throwable reason) throws IOException {
+        if (reason instanceof IOException e) {
+            throw e;
+        }
+        if (reason instanceof RuntimeException e) {
+            throw e;
+        }
+        if (reason instanceof Error e) {
+            throw e;
+        }
     }
 
     private CompletionStage<dev.wirecord.net.filter.Response> forward(

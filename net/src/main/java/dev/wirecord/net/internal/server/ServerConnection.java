@@ -20,7 +20,11 @@ public final class ServerConnection implements Handler {
     private final Handler filters;
 
     public ServerConnection(
-            ClientSession session, Dispatcher dispatcher, OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
+            ClientSession session,
+            Dispatcher dispatcher,
+            OfferedVersions offered,
+            ServerAuthenticator authenticator,
+            Fallback fallback) {
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
         this.filters = FilterStage.before(
