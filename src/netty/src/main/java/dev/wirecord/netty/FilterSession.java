@@ -107,8 +107,16 @@ final class FilterSession {
         tasks.submit(this::endUpstream);
     }
 
-    /** Ends all calls, and then runs {@code next}. */
-    void abort(Runnable next) {
+    void channelInactive() {
+        abort(ctx::fireChannelInactive);
+    }
+
+    /** Closes the channel, whose requests would otherwise bypass the filters from now on. */
+    void handlerRemoved() {
+        abort(this::closeNow);
+    }
+
+    private void abort(Runnable next) {
         tasks.submit(() -> {
             endCalls();
             if (closeTimer != null) {
@@ -166,7 +174,7 @@ final class FilterSession {
         if (drained) {
             endCalls();
             ChannelFuture written = lastWrite == null ? ctx.newSucceededFuture() : lastWrite;
-            written.addListener(future -> ctx.close());
+            written.addListener(future -> closeNow());
         }
     }
 
@@ -226,7 +234,7 @@ final class FilterSession {
             report(() -> written.isSuccess() ? call.completed(size) : call.aborted());
             call.release();
             if (!written.isSuccess()) {
-                ctx.close();
+                closeNow();
             }
         });
     }
@@ -244,7 +252,7 @@ final class FilterSession {
     private void beginClose() {
         if (!inputEnded) {
             inputEnded = true;
-            closeTimer = ctx.executor().schedule(() -> ctx.close(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            closeTimer = ctx.executor().schedule(this::closeNow, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -279,6 +287,10 @@ final class FilterSession {
     private void fail(Throwable cause) {
         endCalls();
         ctx.fireExceptionCaught(cause);
+        closeNow();
+    }
+
+    private void closeNow() {
         var unused = ctx.close();
     }
 }

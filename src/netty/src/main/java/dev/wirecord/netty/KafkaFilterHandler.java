@@ -173,13 +173,12 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        session().abort(ctx::fireChannelInactive);
+        session().channelInactive();
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        // An open channel without this handler would bypass the filters.
-        session().abort(ctx::close);
+        session().handlerRemoved();
     }
 
     /** Configures handlers. A builder that is no longer changed can build them from any thread. */

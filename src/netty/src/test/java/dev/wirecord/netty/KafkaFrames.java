@@ -1,5 +1,7 @@
 package dev.wirecord.netty;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -80,11 +82,9 @@ final class KafkaFrames {
         return buffer;
     }
 
-    /** Returns the content of a buffer and releases it, or returns null for null. */
+    /** Returns the content of a buffer and releases it. */
     static byte[] consume(ByteBuf buffer) {
-        if (buffer == null) {
-            return null;
-        }
+        assertNotNull(buffer, "no frame");
         byte[] bytes = ByteBufUtil.getBytes(buffer);
         buffer.release();
         return bytes;

@@ -1,12 +1,11 @@
 package dev.wirecord.netty;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.ResourceLeakDetector;
 import io.netty.util.ResourceLeakDetectorFactory;
-import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -41,10 +40,12 @@ final class LeakCheck implements AfterEachCallback {
     public void afterEach(ExtensionContext context) throws Exception {
         // The detector only sees unreachable buffers, and the test instance may still refer to channels.
         Object test = context.getRequiredTestInstance();
-        for (Field field : test.getClass().getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
-                field.setAccessible(true);
-                field.set(test, null);
+        for (Class<?> type = test.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+                    field.setAccessible(true);
+                    field.set(test, null);
+                }
             }
         }
         assertEquals(List.of(), collectLeaks());
@@ -67,8 +68,7 @@ final class LeakCheck implements AfterEachCallback {
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
         WeakReference<Object> marker = new WeakReference<>(new Object(), queue);
         System.gc();
-        assertNotNull(queue.remove(10_000), "no garbage collection within 10 s");
-        Reference.reachabilityFence(marker);
+        assertSame(marker, queue.remove(10_000), "no garbage collection within 10 s");
     }
 
     private static final class CollectingDetector<T> extends ResourceLeakDetector<T> {
