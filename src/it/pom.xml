@@ -73,6 +73,7 @@
             <pomExclude>fork/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
+            <pomExclude>netty41/pom.xml</pomExclude>
             <pomExclude>topics/pom.xml</pomExclude>
           </pomExcludes>
           <cloneProjectsTo>${it.directory}/target/it</cloneProjectsTo>

@@ -58,6 +58,7 @@
             <pomInclude>fork/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
+            <pomInclude>netty41/pom.xml</pomInclude>
             <pomInclude>topics/pom.xml</pomInclude>
           </pomIncludes>
         </configuration>
