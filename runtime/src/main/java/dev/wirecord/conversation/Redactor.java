@@ -73,7 +73,7 @@ public final class Redactor {
         }
         ByteBuffer frame = exchange.frame().slice();
         try {
-            ByteReader in = ByteReader.of(frame, ReadProfile.KAFKA, ReadLimits.DEFAULT);
+            ByteReader in = ByteReader.viewOf(frame, ReadProfile.KAFKA, ReadLimits.DEFAULT);
             RequestHeader.CODEC.read(in.skip(SIZE_PREFIX), headerVersion(id));
             return true;
         } catch (KafkaCodecException e) {

@@ -47,7 +47,8 @@ final class SaslTokens {
     void request(RequestId id, ByteBuffer frame) {
         if (isHandshake(id)) {
             state = State.HANDSHAKE_SENT;
-            ByteReader in = ByteReader.viewOf(frame, ReadProfile.STRICT, ReadLimits.DEFAULT).skip(Integer.BYTES);
+            ByteReader in = ByteReader.viewOf(frame, ReadProfile.STRICT, ReadLimits.DEFAULT)
+                    .skip(Integer.BYTES);
             RequestHeader.CODEC.read(in, 1);
             isPlain = in.readString().equals("PLAIN");
         }

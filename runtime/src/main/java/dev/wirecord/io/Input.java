@@ -87,7 +87,8 @@ public final class Input extends NumberInput {
 
     /** An input of the bytes between two indexes of the array; its offsets count from the same byte as here. */
     Input between(int from, int to) {
-        Input part = buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, to, strict, limits);
+        Input part =
+                buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, to, strict, limits);
         part.position = from;
         return part;
     }
@@ -211,12 +212,14 @@ public final class Input extends NumberInput {
         if (length < 0) {
             return null;
         }
-        return buffer != null ? Records.of(buffer, take(length), length) : sourceRecords().slice(take(length), length);
+        return buffer != null
+                ? Records.of(buffer, take(length), length)
+                : sourceRecords().slice(take(length), length);
     }
 
     private Records sourceRecords() {
         if (sourceRecords == null) {
-            sourceRecords = Records.of(source);
+            sourceRecords = Records.viewOf(source);
         }
         return sourceRecords;
     }

@@ -2,6 +2,7 @@ package dev.wirecord.record;
 
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.io.BigEndian;
+import java.nio.ByteBuffer;
 
 /** Goes from batch to batch by their lengths. */
 final class BatchWalk {
@@ -9,6 +10,10 @@ final class BatchWalk {
     private static final int LARGEST_SIZE = Integer.MAX_VALUE - 8;
 
     private final byte[] bytes;
+
+    /** The buffer that is read in place, or null if the batches are in {@link #bytes}. */
+    private final ByteBuffer source;
+
     private final int start;
     private final int end;
     private final int before;
@@ -23,11 +28,21 @@ final class BatchWalk {
     /** @param before how many bytes the records have before these */
     BatchWalk(byte[] bytes, int start, int length, DecompressionLimits limits, int before) {
         this.bytes = bytes;
+        this.source = null;
         this.start = start;
         this.end = start + length;
         this.before = before;
         this.budget = new FieldBudget(limits, length);
         this.at = start;
+    }
+
+    BatchWalk(ByteBuffer source, DecompressionLimits limits) {
+        this.bytes = null;
+        this.source = source;
+        this.start = 0;
+        this.end = source.limit();
+        this.before = 0;
+        this.budget = new FieldBudget(limits, end);
     }
 
     /** The first byte of the batch that is next, counted from the beginning of the records. */
@@ -41,7 +56,7 @@ final class BatchWalk {
         if (left < BatchHeader.PREFIX_SIZE) {
             return false;
         }
-        long claimed = (long) BatchHeader.PREFIX_SIZE + BigEndian.getInt(bytes, at + BatchHeader.LENGTH);
+        long claimed = (long) BatchHeader.PREFIX_SIZE + length();
         if (claimed < BatchHeader.smallestSize(0) || claimed > LARGEST_SIZE) {
             throw corrupt("a batch length of " + (claimed - BatchHeader.PREFIX_SIZE));
         }
@@ -54,7 +69,7 @@ final class BatchWalk {
     }
 
     private void requireFormat(int claimed) {
-        int magic = bytes[at + BatchHeader.MAGIC];
+        int magic = magic();
         int smallest = BatchHeader.smallestSize(magic);
         if (smallest == 0) {
             throw corrupt("magic " + magic + ", where 0 to 2 are known");
@@ -71,7 +86,10 @@ final class BatchWalk {
 
     /** The batch that {@link #find} found. */
     RecordBatch batch() {
-        return bytes[at + BatchHeader.MAGIC] < 2
+        if (bytes == null) {
+            return BufferBatch.of(source.slice(at, size), position(), budget);
+        }
+        return magic() < 2
                 ? new LegacyBatch(bytes, at, size, position(), budget)
                 : new DefaultBatch(bytes, at, size, position(), budget);
     }
@@ -81,7 +99,18 @@ final class BatchWalk {
         at += size;
     }
 
+    private int length() {
+        int index = at + BatchHeader.LENGTH;
+        return bytes != null ? BigEndian.getInt(bytes, index) : source.getInt(index);
+    }
+
+    private int magic() {
+        int index = at + BatchHeader.MAGIC;
+        return bytes != null ? bytes[index] : source.get(index);
+    }
+
     private CorruptBatchException corrupt(String reason) {
-        return new CorruptBatchException(reason, position(), BigEndian.getLong(bytes, at), -1);
+        long baseOffset = bytes != null ? BigEndian.getLong(bytes, at) : source.getLong(at);
+        return new CorruptBatchException(reason, position(), baseOffset, -1);
     }
 }

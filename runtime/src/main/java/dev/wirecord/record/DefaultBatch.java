@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** A batch of magic 2. */
-final class DefaultBatch extends RecordBatch {
+sealed class DefaultBatch extends RecordBatch permits BufferBatch {
 
     DefaultBatch(byte[] bytes, int start, int size, int position, FieldBudget budget) {
         super(bytes, start, size, position, budget);
@@ -113,7 +113,7 @@ final class DefaultBatch extends RecordBatch {
         Compression compression = compression();
         // An empty batch has no stream, whatever its attributes say.
         return length == 0 || compression == Compression.NONE
-                ? HeaderSection.slice(bytes, start + BatchHeader.SIZE, length)
+                ? slice(BatchHeader.SIZE, length)
                 : ByteBuffer.wrap(InflatedInput.all(this, compression, start + BatchHeader.SIZE, length))
                         .asReadOnlyBuffer();
     }

@@ -34,7 +34,7 @@ final class InflatedInput {
     /** Begins to decompress a part of the batch's bytes. */
     static InflatedInput open(RecordBatch batch, Compression compression, int from, int length) {
         try {
-            InputStream in = compression.codec(batch.magic()).decompress(batch.bytes, from, length);
+            InputStream in = compression.codec(batch.magic()).decompress(batch.array(), from, length);
             return new InflatedInput(in, batch, length);
         } catch (IOException e) {
             throw batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);

@@ -12,7 +12,7 @@ record OpenedRecords(byte[] bytes, int from, int to, int count, InflatedInput in
 
     /** Records that lie in the batch as they are. */
     static OpenedRecords plain(DefaultBatch batch, int from, int to) {
-        return new OpenedRecords(batch.bytes, from, to, batch.recordCount(), null, null);
+        return new OpenedRecords(batch.array(), from, to, batch.recordCount(), null, null);
     }
 
     /** Records that are decompressed one after the other. */

@@ -19,7 +19,9 @@ import java.util.OptionalLong;
  */
 public abstract sealed class RecordBatch implements Iterable<Record> permits DefaultBatch, LegacyBatch {
 
+    /** The batch from {@link #start} on; only its header in a {@link BufferBatch}. */
     final byte[] bytes;
+
     final int start;
     final int size;
     final int position;
@@ -52,7 +54,17 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
 
     /** The bytes of the batch, as a read-only view with its own position. */
     public final ByteBuffer buffer() {
-        return HeaderSection.slice(bytes, start, size);
+        return slice(0, size);
+    }
+
+    /** Returns a read-only view of a part of the batch; {@code from} is relative to its first byte. */
+    ByteBuffer slice(int from, int length) {
+        return HeaderSection.slice(bytes, start + from, length);
+    }
+
+    /** Returns an array that holds the whole batch from {@link #start} on. */
+    byte[] array() {
+        return bytes;
     }
 
     /** The format: 2 for record batches, 0 or 1 for the older messages. */

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The value of a {@code records} field: the bytes of record batches, one after the other. Batches are parsed only
- * during iteration, and nothing is copied. The bytes are shared with the decoded message, and must not be changed while
- * they are in use.
+ * during iteration, and nothing is copied from an array; see {@link #viewOf} for direct buffers. The bytes are shared
+ * with the decoded message, and must not be changed while they are in use.
  *
  * <pre>{@code
  * for (RecordBatch batch : records) {
@@ -35,10 +35,18 @@ public final class Records implements Iterable<RecordBatch> {
 
     private final int start;
     private final int length;
-    private final ByteBuffer foreign;
+    private final Foreign foreign;
     private final DecompressionLimits limits;
 
-    private Records(byte[] array, int start, int length, ByteBuffer foreign, DecompressionLimits limits) {
+    /**
+     * A direct or read-only buffer. The flag is kept here because a field in {@code Records} would make every instance
+     * eight bytes larger.
+     *
+     * @param inPlace whether batches are views of the buffer, rather than of a copy
+     */
+    private record Foreign(ByteBuffer buffer, boolean inPlace) {}
+
+    private Records(byte[] array, int start, int length, Foreign foreign, DecompressionLimits limits) {
         this.array = array;
         this.start = start;
         this.length = length;
@@ -58,14 +66,18 @@ public final class Records implements Iterable<RecordBatch> {
 
     /**
      * Returns a view of the remaining bytes of {@code bytes}, whose position does not move. The batches of a direct or
-     * read-only buffer are copied when they are iterated, since parsing works on arrays.
+     * read-only buffer are copied when they are iterated; {@link #viewOf} avoids that.
      */
     public static Records of(ByteBuffer bytes) {
+        return of(bytes, /* inPlace= */ false);
+    }
+
+    private static Records of(ByteBuffer bytes, boolean inPlace) {
         if (bytes.hasArray()) {
             return of(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
         ByteBuffer view = bytes.slice().asReadOnlyBuffer();
-        return new Records(null, 0, view.remaining(), view, DecompressionLimits.DEFAULT);
+        return new Records(null, 0, view.remaining(), new Foreign(view, inPlace), DecompressionLimits.DEFAULT);
     }
 
     /** Returns a view of {@code bytes}. */
@@ -81,6 +93,17 @@ public final class Records implements Iterable<RecordBatch> {
     public static Records of(byte[] bytes, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         return new Records(bytes, offset, length);
+    }
+
+    /**
+     * Returns a view of the remaining bytes of {@code bytes} whose batches are views too, even if the buffer is direct
+     * or read-only. Batch headers, checksums and {@link RecordBatch#buffer} are read in place. The parser and the
+     * decompressors need an array, so a batch of such a buffer is copied once when its records are first read; one of
+     * magic 0 or 1 is copied when iteration reaches it. Do not overwrite or release the buffer while the batches or
+     * their records are in use.
+     */
+    public static Records viewOf(ByteBuffer bytes) {
+        return of(bytes, /* inPlace= */ true);
     }
 
     /**
@@ -102,7 +125,7 @@ public final class Records implements Iterable<RecordBatch> {
     /** Returns the bytes as a read-only view with its own position. */
     public ByteBuffer buffer() {
         return array == null
-                ? foreign.slice(start, length)
+                ? foreign.buffer().slice(start, length)
                 : ByteBuffer.wrap(array, start, length).slice().asReadOnlyBuffer();
     }
 
@@ -194,8 +217,11 @@ public final class Records implements Iterable<RecordBatch> {
         if (array != null) {
             return new BatchWalk(array, start, length, limits);
         }
+        if (foreign.inPlace()) {
+            return new BatchWalk(buffer(), limits);
+        }
         byte[] copy = new byte[length];
-        foreign.get(start, copy);
+        foreign.buffer().get(start, copy);
         return new BatchWalk(copy, 0, length, limits);
     }
 
