@@ -25,16 +25,18 @@ public final class Input extends NumberInput {
     /** The int32s that were read last, which {@link ArrayReader} gives again where the next are the same. */
     Int32List lastInt32List = Int32List.of();
 
-    /** All of {@link #source}, created on first use. Its slices need no {@code ByteBuffer} of their own. */
-    private Records sourceRecords;
+    /** The bytes of {@link #source} from {@link #start} on, or null. Its slices need no {@code ByteBuffer} of their own. */
+    private final Records sourceRecords;
 
     Input(byte[] buffer, int start, int limit, boolean strict, ReadLimits limits) {
         super(buffer, start, limit, strict);
+        this.sourceRecords = null;
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
-    private Input(ByteBuffer source, int limit, boolean strict, ReadLimits limits) {
-        super(source, limit, strict);
+    private Input(ByteBuffer source, Records sourceRecords, int start, int limit, boolean strict, ReadLimits limits) {
+        super(source, start, limit, strict);
+        this.sourceRecords = sourceRecords;
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
@@ -62,8 +64,9 @@ public final class Input extends NumberInput {
         if (bytes.hasArray()) {
             return of(bytes, profile, limits);
         }
-        // A slice is big-endian, and independent of the caller's position and limit.
-        return new Input(bytes.slice().asReadOnlyBuffer(), bytes.remaining(), isStrict(profile), limits);
+        // The new buffer is big-endian, and independent of the caller's position and limit.
+        ByteBuffer source = bytes.asReadOnlyBuffer();
+        return new Input(source, Records.viewOf(source), source.position(), source.limit(), isStrict(profile), limits);
     }
 
     private static boolean isStrict(ReadProfile profile) {
@@ -88,7 +91,7 @@ public final class Input extends NumberInput {
     /** An input of the bytes between two indexes of the array; its offsets count from the same byte as here. */
     Input between(int from, int to) {
         Input part =
-                buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, to, strict, limits);
+                buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, sourceRecords, start, to, strict, limits);
         part.position = from;
         return part;
     }
@@ -214,14 +217,7 @@ public final class Input extends NumberInput {
         }
         return buffer != null
                 ? Records.of(buffer, take(length), length)
-                : sourceRecords().slice(take(length), length);
-    }
-
-    private Records sourceRecords() {
-        if (sourceRecords == null) {
-            sourceRecords = Records.viewOf(source);
-        }
-        return sourceRecords;
+                : sourceRecords.slice(take(length) - start, length);
     }
 
     /** Reads the int32 number of an array's elements; null is refused. */

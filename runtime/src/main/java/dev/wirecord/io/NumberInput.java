@@ -35,12 +35,13 @@ public abstract sealed class NumberInput permits Input {
         this.position = start;
     }
 
-    NumberInput(ByteBuffer source, int limit, boolean strict) {
+    NumberInput(ByteBuffer source, int start, int limit, boolean strict) {
         this.buffer = null;
         this.source = source;
-        this.start = 0;
+        this.start = start;
         this.limit = limit;
         this.strict = strict;
+        this.position = start;
     }
 
     /** How many bytes have been read. */

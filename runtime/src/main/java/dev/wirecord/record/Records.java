@@ -76,8 +76,8 @@ public final class Records implements Iterable<RecordBatch> {
         if (bytes.hasArray()) {
             return of(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
-        ByteBuffer view = bytes.slice().asReadOnlyBuffer();
-        return new Records(null, 0, view.remaining(), new Foreign(view, inPlace), DecompressionLimits.DEFAULT);
+        Foreign foreign = new Foreign(bytes.asReadOnlyBuffer(), inPlace);
+        return new Records(null, bytes.position(), bytes.remaining(), foreign, DecompressionLimits.DEFAULT);
     }
 
     /** Returns a view of {@code bytes}. */
