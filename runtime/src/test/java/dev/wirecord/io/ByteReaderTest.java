@@ -65,6 +65,23 @@ class ByteReaderTest {
         }
     }
 
+    @Nested
+    class InPlaceOverADirectBuffer extends ByteReaderContract {
+        @Override
+        ByteReader over(byte[] bytes, ReadProfile profile, ReadLimits limits) {
+            return ByteReader.viewOf(among(ByteBuffer.allocateDirect(room(bytes)), bytes), profile, limits);
+        }
+    }
+
+    @Nested
+    class InPlaceOverAReadOnlyBuffer extends ByteReaderContract {
+        @Override
+        ByteReader over(byte[] bytes, ReadProfile profile, ReadLimits limits) {
+            ByteBuffer memory = among(ByteBuffer.allocate(room(bytes)), bytes);
+            return ByteReader.viewOf(memory.asReadOnlyBuffer(), profile, limits);
+        }
+    }
+
     @Test
     void readingABufferLeavesItsPosition() {
         ByteBuffer heap = hexBuffer("0a0b0c").position(1);
