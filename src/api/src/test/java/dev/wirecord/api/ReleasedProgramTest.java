@@ -2,14 +2,22 @@ package dev.wirecord.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
+import dev.wirecord.record.Records;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +34,25 @@ class ReleasedProgramTest {
     @Test
     void itsClassesAndCodecsRunOnTheseJars() throws Exception {
         assertEquals(printed(Compilation.RELEASED), run(SHOP, Compilation.RELEASED.resolve("classes")));
+    }
+
+    @Test
+    void releasedCodecReturnsViewsOfADirectBuffer() throws Exception {
+        // ShipRequest v0: order, depot, lines, shelves, gate, express, weight, label and log.
+        String fields = "00".repeat(16) + "000164 00000000 00000000 0001 00 0000000000000000 000000010a 000000010b";
+        byte[] body = HexFormat.of().parseHex(fields.replace(" ", ""));
+        ByteBuffer direct = ByteBuffer.allocateDirect(body.length).put(0, body);
+        URL[] program = {Compilation.RELEASED.resolve("classes").toUri().toURL()};
+        try (URLClassLoader loader = new URLClassLoader(program, getClass().getClassLoader())) {
+            MessageCodec<?> codec = CodecRegistry.load(loader).request(1001);
+
+            Object request = codec.read(ByteReader.viewOf(direct, ReadProfile.STRICT, ReadLimits.DEFAULT), 0);
+            direct.put(body.length - 6, (byte) 1).put(body.length - 1, (byte) 2);
+
+            ByteBuffer label = (ByteBuffer) codec.recordType().getMethod("label").invoke(request);
+            assertEquals(ByteBuffer.wrap(new byte[] {1}), label);
+            assertEquals(Records.of(new byte[] {2}), codec.recordType().getMethod("log").invoke(request));
+        }
     }
 
     @Test
