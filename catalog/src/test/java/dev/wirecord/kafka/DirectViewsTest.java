@@ -210,7 +210,9 @@ class DirectViewsTest {
         List<MessageCodec<?>> codecs = Comparison.codecs(new KafkaCodecs());
         assertFalse(codecs.isEmpty());
         for (MessageCodec<?> codec : codecs) {
-            for (int version = codec.versions().lowest(); version <= codec.versions().highest(); version++) {
+            for (int version = codec.versions().lowest();
+                    version <= codec.versions().highest();
+                    version++) {
                 check.accept(codec, version);
             }
         }

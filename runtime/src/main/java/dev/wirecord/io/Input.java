@@ -90,8 +90,9 @@ public final class Input extends NumberInput {
 
     /** An input of the bytes between two indexes of the array; its offsets count from the same byte as here. */
     Input between(int from, int to) {
-        Input part =
-                buffer != null ? new Input(buffer, start, to, strict, limits) : new Input(source, sourceRecords, start, to, strict, limits);
+        Input part = buffer != null
+                ? new Input(buffer, start, to, strict, limits)
+                : new Input(source, sourceRecords, start, to, strict, limits);
         part.position = from;
         return part;
     }

@@ -49,9 +49,12 @@ class ReleasedProgramTest {
             Object request = codec.read(ByteReader.viewOf(direct, ReadProfile.STRICT, ReadLimits.DEFAULT), 0);
             direct.put(body.length - 6, (byte) 1).put(body.length - 1, (byte) 2);
 
-            ByteBuffer label = (ByteBuffer) codec.recordType().getMethod("label").invoke(request);
+            ByteBuffer label =
+                    (ByteBuffer) codec.recordType().getMethod("label").invoke(request);
             assertEquals(ByteBuffer.wrap(new byte[] {1}), label);
-            assertEquals(Records.of(new byte[] {2}), codec.recordType().getMethod("log").invoke(request));
+            assertEquals(
+                    Records.of(new byte[] {2}),
+                    codec.recordType().getMethod("log").invoke(request));
         }
     }
 
