@@ -36,7 +36,7 @@ final class AddressWalk extends FieldWalk<AddressWalk.Endpoint> {
     static ByteBuffer replace(MessagePlan plan, ByteBuffer response, UnaryOperator<BrokerAddress> replacement) {
         AddressWalk walk = new AddressWalk(plan.openFrame(response), replacement);
         walk.walkSelected(plan.select(HOSTS));
-        return walk.splices.isEmpty() ? response : walk.splices.copy(response);
+        return walk.splices.isEmpty() ? response : walk.splices.copy(walk.in);
     }
 
     private static @Nullable Endpoint select(StructPlan struct, FieldPlan field) {

@@ -3,6 +3,7 @@ package dev.wirecord.entity;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.RequestId;
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.plan.MessagePlan;
@@ -60,11 +61,11 @@ public final class Entities {
      * @return the frame for a gathering write. It is one buffer if nothing changed or the frame has no records or bytes
      *     of 1 KiB or more. An unchanged frame and such payloads are views of the input, valid as long as it is
      * @throws UnsupportedEntityException if the mapper rejects a pattern, or drops an entity that is not in a list
-     * @throws dev.wirecord.error.InvalidValueException if a new name is longer than 32767 bytes
+     * @throws InvalidValueException if a new name is longer than 32767 bytes
      */
     public ByteBuffer[] rename(ByteBuffer request, EntityMapper mapper) {
         EntityHandler renamer = new EntityRenamer(mapper, true);
-        return walk(requestPlan(request), request, RequestContext.NONE, renamer).result(request);
+        return walk(requestPlan(request), request, RequestContext.NONE, renamer).result();
     }
 
     /**
@@ -78,7 +79,7 @@ public final class Entities {
         MessagePlan plan = responsePlan(id);
         return canHaveEntities(id)
                 ? walk(plan, response, RequestContext.read(registry, id, request), renamer)
-                        .result(response)
+                        .result()
                 : new ByteBuffer[] {response.slice()};
     }
 
@@ -98,10 +99,10 @@ public final class Entities {
 
     private static EntityWalk walk(MessagePlan plan, ByteBuffer frame, RequestContext context, EntityHandler handler) {
         try {
-            EntityWalk walk = new EntityWalk(plan.openFrame(frame), context, handler);
-            walk.run(plan);
+            EntityWalk walk = new EntityWalk(plan, plan.openFrame(frame), context, handler);
+            walk.run();
             return walk;
-        } catch (MalformedMessageException e) {
+        } catch (MalformedMessageException | InvalidValueException e) {
             throw e.in(plan.schema().name(), plan.version());
         }
     }

@@ -1,6 +1,5 @@
 package dev.wirecord.entity;
 
-import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.plan.EntityField.Role;
 import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FieldWalk;
@@ -17,41 +16,55 @@ final class EntityWalk extends FieldWalk<EntitySite> {
     private static final String DEAD_LETTER_QUEUE_CONFIG = "errors.deadletterqueue.topic.name";
     private static final String ACL_WILDCARD = "*";
 
+    private final MessagePlan plan;
     private final EntityHandler handler;
     private final int keyType;
 
     /** The protocol type of the current group; null if neither request nor response declares it. */
     private @Nullable String protocolType;
 
-    /** The field that was visited last, for errors. */
-    private String path = "";
+    /** The field whose entity was dropped last, for the error if it is in no list. */
+    private String droppedPath = "";
 
-    EntityWalk(FrameInput in, RequestContext context, EntityHandler handler) {
+    EntityWalk(MessagePlan plan, FrameInput in, RequestContext context, EntityHandler handler) {
         super(in);
+        this.plan = plan;
         this.handler = handler;
         this.keyType = context.keyType();
         this.protocolType = context.protocolType();
     }
 
-    void run(MessagePlan plan) {
-        try {
-            if (!walkAll(plan.select(EntitySite.SELECTOR))) {
-                throw new UnsupportedEntityException("cannot drop an entity that is not in a list");
-            }
-        } catch (UnsupportedEntityException e) {
-            throw e.in(plan.schema().name(), plan.version(), path);
-        } catch (InvalidValueException e) {
-            throw e.in(plan.schema().name(), plan.version());
+    void run() {
+        if (!walkAll(plan.select(EntitySite.SELECTOR))) {
+            throw locate(new UnsupportedEntityException("cannot drop an entity that is not in a list"), droppedPath);
         }
     }
 
-    ByteBuffer[] result(ByteBuffer frame) {
-        return splices.gather(frame, in);
+    private UnsupportedEntityException locate(UnsupportedEntityException error, String path) {
+        return error.in(plan.schema().name(), plan.version(), path);
+    }
+
+    ByteBuffer[] result() {
+        return splices.gather(in);
     }
 
     @Override
     protected boolean visit(EntitySite site, FieldPlan field, int structStart) {
-        path = field.path();
+        try {
+            // Names are by far the most frequent, and this branch is small enough to be inlined.
+            boolean isKept = site.role() == Role.NAME
+                    ? visitName(site, field, structStart)
+                    : visitByRole(site, field, structStart);
+            if (!isKept) {
+                droppedPath = field.path();
+            }
+            return isKept;
+        } catch (UnsupportedEntityException e) {
+            throw locate(e, field.path());
+        }
+    }
+
+    private boolean visitByRole(EntitySite site, FieldPlan field, int structStart) {
         return switch (site.role()) {
             case NAME -> visitName(site, field, structStart);
             case TOPIC_ID -> visitTopicId(site, structStart);

@@ -78,7 +78,7 @@ public final class PartialRejection {
         FrameInput in = plan.openFrame(frame);
         int start = in.position();
         Denials denials = new Denials(in, policy);
-        new EntityWalk(in, RequestContext.NONE, denials).run(plan);
+        new EntityWalk(plan, in, RequestContext.NONE, denials).run();
         String releasing = RELEASED_PARTITIONS.get(id.apiKey());
         ArrayBounds released = releasing == null ? null : ArrayBounds.find(in, start, plan.body(), releasing);
         if (released != null) {

@@ -29,7 +29,7 @@ public final class ArrayBounds {
         for (int i = 0; i < count; i++) {
             starts[i] = in.position();
             if (field.struct != null) {
-                field.struct.skip(in);
+                field.struct.whole.skip(in);
             } else {
                 in.skip(field.valueSize >= 0 ? field.valueSize : field.readLength(in));
             }

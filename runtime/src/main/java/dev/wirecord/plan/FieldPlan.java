@@ -22,20 +22,22 @@ public final class FieldPlan {
 
     final boolean isArray;
     final boolean isCompact;
+    final boolean isNullable;
 
     /** The size of each value, or -1 if it varies. */
     final int valueSize;
 
     final @Nullable StructPlan struct;
 
+    private final FieldType valueType;
     private final boolean isString;
-    private final boolean isNullable;
     private final String path;
 
     FieldPlan(MessageSchema message, int version, FieldSchema schema, int index, boolean isCompact, String parentPath) {
         FieldType value = schema.type() instanceof ArrayType array ? array.element() : schema.type();
         String name = schema.name();
         this.schema = schema;
+        this.valueType = value;
         this.index = index;
         this.isArray = schema.type() instanceof ArrayType;
         this.isCompact = isCompact;
@@ -51,6 +53,10 @@ public final class FieldPlan {
         return schema;
     }
 
+    public FieldType valueType() {
+        return valueType;
+    }
+
     /** Returns the path for error messages, such as {@code topics.partitions.records}. */
     public String path() {
         return path;
@@ -58,31 +64,17 @@ public final class FieldPlan {
 
     /** Skips the whole field. */
     public void skip(FrameInput in) {
-        if (!isArray) {
-            if (struct == null || readPresence(in)) {
-                skipValue(in);
-            }
-            return;
-        }
-        int count = readCount(in);
-        if (valueSize >= 0) {
-            in.skip((int) Math.min((long) Math.max(count, 0) * valueSize, Integer.MAX_VALUE));
-            return;
-        }
-        for (int i = 0; i < count; i++) {
-            skipValue(in);
-        }
-    }
-
-    private void skipValue(FrameInput in) {
+        int count = isArray ? Math.max(readCount(in), 0) : struct == null || readPresence(in) ? 1 : 0;
         if (struct != null) {
-            struct.skip(in);
+            struct.whole.skip(in, count);
         } else if (valueSize >= 0) {
-            in.skip(valueSize);
-        } else if (isString) {
-            in.skip(Math.max(readLength(in), 0));
+            in.skip((int) Math.min((long) count * valueSize, Integer.MAX_VALUE));
         } else {
-            in.skipPayload(Math.max(readLength(in), 0));
+            for (int i = 0; i < count; i++) {
+                int length = Math.max(readLength(in), 0);
+                in.skip(length);
+                in.notePayload(isString ? 0 : length);
+            }
         }
     }
 

@@ -48,27 +48,26 @@ public abstract class FieldWalk<R> {
             return;
         }
         int start = in.position();
-        int next = 0;
-        for (int i = 0; i < body.positional.size(); i++) {
-            Step<R> step = body.positional.get(i);
-            body.struct.skipFields(in, next, step.field().index);
+        for (Step<R> step : body.positional) {
+            step.before().skip(in);
             walkField(step, start);
-            next = step.field().index + 1;
         }
     }
 
     private boolean walkStruct(Selection<R> selection) {
         StructPlan struct = selection.struct;
         int start = in.position();
-        int next = 0;
+        FieldRun rest = selection.rest;
         boolean isKept = true;
-        for (int i = 0; isKept && i < selection.positional.size(); i++) {
-            Step<R> step = selection.positional.get(i);
-            struct.skipFields(in, next, step.field().index);
-            isKept = walkField(step, start);
-            next = step.field().index + 1;
+        for (Step<R> step : selection.positional) {
+            step.before().skip(in);
+            if (!walkField(step, start)) {
+                isKept = false;
+                rest = step.after();
+                break;
+            }
         }
-        struct.skipFields(in, next, struct.positional.length);
+        rest.skip(in);
         int tagCount = struct.hasTagSection ? in.readVarint() : 0;
         for (int i = 0, tag = -1; i < tagCount; i++) {
             tag = StructPlan.readTag(in, tag);

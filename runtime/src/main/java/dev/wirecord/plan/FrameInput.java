@@ -75,9 +75,19 @@ public final class FrameInput {
         position += length;
     }
 
-    void skipPayload(int length) {
-        skip(length);
-        hasLongPayload |= length >= LONG_PAYLOAD;
+    int limit() {
+        return limit;
+    }
+
+    /** Moves forward to a position. */
+    void seek(int newPosition) {
+        skip(newPosition - position);
+    }
+
+    void notePayload(int length) {
+        if (length >= LONG_PAYLOAD) {
+            hasLongPayload = true;
+        }
     }
 
     boolean hasLongPayload() {
@@ -155,7 +165,20 @@ public final class FrameInput {
         return text;
     }
 
-    private byte get(int at) {
+    void copy(int from, byte[] target, int offset, int length) {
+        if (array != null) {
+            System.arraycopy(array, base + from, target, offset, length);
+        } else {
+            buffer.get(base + from, target, offset, length);
+        }
+    }
+
+    ByteBuffer view(int from, int length) {
+        return buffer.slice(buffer.position() + from, length);
+    }
+
+    /** Returns the byte at a position, which the caller has checked against the limit. */
+    byte get(int at) {
         byte[] bytes = array;
         return bytes != null ? bytes[base + at] : buffer.get(base + at);
     }

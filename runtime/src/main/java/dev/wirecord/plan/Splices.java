@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.error.InvalidValueException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /** The replacements for byte ranges of one frame, and the frame that results from them. Ranges must not overlap. */
 public final class Splices {
@@ -93,55 +91,60 @@ public final class Splices {
     }
 
     /** Returns the new frame in one buffer. */
-    public ByteBuffer copy(ByteBuffer frame) {
-        return assemble(frame, Integer.MAX_VALUE)[0];
+    public ByteBuffer copy(FrameInput in) {
+        return assemble(in, Integer.MAX_VALUE)[0];
     }
 
     /**
      * Returns the new frame for a gathering write. If the walk saw a long payload, long unchanged ranges stay views of
      * the frame.
      */
-    public ByteBuffer[] gather(ByteBuffer frame, FrameInput walked) {
+    public ByteBuffer[] gather(FrameInput in) {
         return isEmpty()
-                ? new ByteBuffer[] {frame.slice()}
-                : assemble(frame, walked.hasLongPayload() ? FrameInput.LONG_PAYLOAD : Integer.MAX_VALUE);
+                ? new ByteBuffer[] {in.view(0, in.limit())}
+                : assemble(in, in.hasLongPayload() ? FrameInput.LONG_PAYLOAD : Integer.MAX_VALUE);
     }
 
-    private ByteBuffer[] assemble(ByteBuffer frame, int minViewSize) {
-        int frameSize = frame.remaining();
+    private ByteBuffer[] assemble(FrameInput in, int minViewSize) {
+        int frameSize = in.limit();
         replaceInt(0, Integer.BYTES, Math.addExact(frameSize - Integer.BYTES, growthFrom(0)));
         // An empty splice at the end makes the last unchanged range like the others.
         add(frameSize, frameSize, used);
         int copied = 0;
+        int views = 0;
         for (int i = 0, from = 0; i < size; from = splices[i + END], i += STRIDE) {
             int unchanged = splices[i + START] - from;
             copied += splices[i + LENGTH] + (unchanged < minViewSize ? unchanged : 0);
+            views += unchanged < minViewSize ? 0 : 1;
         }
         byte[] out = new byte[copied];
-        List<ByteBuffer> parts = new ArrayList<>();
+        ByteBuffer[] parts = new ByteBuffer[2 * views + 1];
+        int partCount = 0;
         int partStart = 0;
         int at = 0;
         for (int i = 0, from = 0; i < size; from = splices[i + END], i += STRIDE) {
             int unchanged = splices[i + START] - from;
             if (unchanged < minViewSize) {
-                frame.get(frame.position() + from, out, at, unchanged);
+                in.copy(from, out, at, unchanged);
                 at += unchanged;
             } else {
-                addPart(parts, out, partStart, at);
-                parts.add(frame.slice(frame.position() + from, unchanged));
+                partCount = addPart(parts, partCount, out, partStart, at);
+                parts[partCount++] = in.view(from, unchanged);
                 partStart = at;
             }
             System.arraycopy(bytes, splices[i + OFFSET], out, at, splices[i + LENGTH]);
             at += splices[i + LENGTH];
         }
-        addPart(parts, out, partStart, at);
-        return parts.toArray(new ByteBuffer[0]);
+        partCount = addPart(parts, partCount, out, partStart, at);
+        return partCount == parts.length ? parts : Arrays.copyOf(parts, partCount);
     }
 
-    private static void addPart(List<ByteBuffer> parts, byte[] out, int start, int end) {
-        if (end > start) {
-            parts.add(ByteBuffer.wrap(out, start, end - start).slice());
+    private static int addPart(ByteBuffer[] parts, int count, byte[] out, int start, int end) {
+        if (end == start) {
+            return count;
         }
+        parts[count] = ByteBuffer.wrap(out).slice(start, end - start);
+        return count + 1;
     }
 
     /** Finds the first splice from a position on. It searches backwards, because a walk asks about what it just passed. */
@@ -156,7 +159,7 @@ public final class Splices {
     /** Adds a splice whose replacement is what was put since {@code offset}. */
     private void add(int start, int end, int offset) {
         if (size == splices.length) {
-            splices = Arrays.copyOf(splices, Math.max(8 * STRIDE, 2 * size));
+            splices = Arrays.copyOf(splices, Math.max(16 * STRIDE, 2 * size));
         }
         int index = indexOf(start);
         if (index < size) {
@@ -171,7 +174,7 @@ public final class Splices {
 
     private int reserve(int length) {
         if (length > bytes.length - used) {
-            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(used, length + 128), 2 * bytes.length));
+            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(used, length + 512), 2 * bytes.length));
         }
         return used;
     }

@@ -8,49 +8,36 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The layout of one struct in one version. Adjacent fixed-size fields are skipped in one step. */
+/** The layout of one struct in one version. */
 public final class StructPlan {
 
-    final FieldPlan[] positional;
+    final List<FieldPlan> positional = new ArrayList<>();
     final List<FieldPlan> tagged = new ArrayList<>();
     final boolean hasTagSection;
+    final FieldRun whole;
 
     private final StructSchema schema;
 
-    /** For each field index, the total size of the fixed-size fields before it. */
-    private final int[] fixedBefore;
-
-    /** For each field index, the first index from there on whose field varies in size. */
-    private final int[] nextVariable;
+    /** For each field index, the run from the start of the struct to that field; the last one ends at the tag section. */
+    private final FieldRun[] before;
 
     StructPlan(MessageSchema message, int version, StructSchema schema, String path) {
         Versions flexible = schema.flexible(message.flexible());
-        List<FieldPlan> fields = new ArrayList<>();
         for (FieldSchema field : schema.fields()) {
             if (field.isPositional(version)) {
                 boolean isCompact = field.isCompact(version, flexible);
-                fields.add(new FieldPlan(message, version, field, fields.size(), isCompact, path));
+                positional.add(new FieldPlan(message, version, field, positional.size(), isCompact, path));
             } else if (field.isTagged(version)) {
                 tagged.add(new FieldPlan(message, version, field, FieldPlan.TAGGED, true, path));
             }
         }
         this.schema = schema;
         this.hasTagSection = flexible.contains(version);
-        this.positional = fields.toArray(new FieldPlan[0]);
-        int count = positional.length;
-        this.fixedBefore = new int[count + 1];
-        this.nextVariable = new int[count + 1];
-        for (int i = 0; i < count; i++) {
-            fixedBefore[i + 1] = fixedBefore[i] + (isFixedSize(i) ? positional[i].valueSize : 0);
+        this.whole = new FieldRun(this, 0, positional.size(), hasTagSection);
+        this.before = new FieldRun[positional.size() + 1];
+        for (int i = 0; i < before.length; i++) {
+            before[i] = new FieldRun(this, 0, i, false);
         }
-        nextVariable[count] = count;
-        for (int i = count - 1; i >= 0; i--) {
-            nextVariable[i] = isFixedSize(i) ? nextVariable[i + 1] : i;
-        }
-    }
-
-    private boolean isFixedSize(int index) {
-        return !positional[index].isArray && positional[index].valueSize >= 0;
     }
 
     public StructSchema schema() {
@@ -59,7 +46,7 @@ public final class StructPlan {
 
     /** Returns the fields of this version in wire order. */
     public List<FieldPlan> fields() {
-        List<FieldPlan> all = new ArrayList<>(List.of(positional));
+        List<FieldPlan> all = new ArrayList<>(positional);
         all.addAll(tagged);
         return all;
     }
@@ -84,10 +71,10 @@ public final class StructPlan {
         }
         FrameInput in = frame.at(start);
         if (field.index != FieldPlan.TAGGED) {
-            skipFields(in, 0, field.index);
+            before[field.index].skip(in);
             return in;
         }
-        skipFields(in, 0, positional.length);
+        before[positional.size()].skip(in);
         for (int count = in.readVarint(), tag = -1; count > 0; count--) {
             tag = readTag(in, tag);
             int outer = in.narrow(in.readVarint());
@@ -99,30 +86,8 @@ public final class StructPlan {
         return null;
     }
 
-    void skip(FrameInput in) {
-        skipFields(in, 0, positional.length);
-        if (hasTagSection) {
-            int count = in.readVarint();
-            if (count != 0) {
-                skipTaggedFields(in, count);
-            }
-        }
-    }
-
-    /** Skips the positional fields from index {@code from} up to, but excluding, {@code to}. */
-    void skipFields(FrameInput in, int from, int to) {
-        int next = from;
-        while (next < to) {
-            int variable = Math.min(nextVariable[next], to);
-            in.skip(fixedBefore[variable] - fixedBefore[next]);
-            if (variable < to) {
-                positional[variable].skip(in);
-            }
-            next = variable + 1;
-        }
-    }
-
-    private void skipTaggedFields(FrameInput in, int count) {
+    void skipTagSection(FrameInput in) {
+        int count = in.readVarint();
         for (int i = 0, tag = -1; i < count; i++) {
             tag = readTag(in, tag);
             int outer = in.narrow(in.readVarint());
