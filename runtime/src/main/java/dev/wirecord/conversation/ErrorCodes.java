@@ -3,10 +3,14 @@ package dev.wirecord.conversation;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.plan.FieldPlan;
+import dev.wirecord.plan.FieldWalk;
+import dev.wirecord.plan.MessagePlan;
+import dev.wirecord.plan.Selector;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -31,7 +35,6 @@ public final class ErrorCodes {
     public static Set<KafkaError> in(MessageSchema response, FieldValues values) {
         Set<KafkaError> found = EnumSet.noneOf(KafkaError.class);
         collect(response.body(), values, found);
-        found.remove(KafkaError.NONE);
         return Collections.unmodifiableSet(found);
     }
 
@@ -42,12 +45,20 @@ public final class ErrorCodes {
      */
     public static Set<KafkaError> in(CodecRegistry registry, Exchange exchange) {
         Optional<ByteBuffer> answer = exchange.isToken() ? Optional.empty() : exchange.answer();
+        if (answer.isEmpty()) {
+            return Set.of();
+        }
         try {
-            return answer.map(frame -> FrameBody.read(registry, MessageType.RESPONSE, exchange.id(), frame.slice()))
-                    .map(body -> in(body.message(), body.values()))
-                    .orElse(Set.of());
+            RequestId id = exchange.id();
+            return new CodeWalk(MessagePlan.of(registry.response(id.apiKey()), id.apiVersion()), answer.get()).run();
         } catch (KafkaCodecException e) {
             return Set.of();
+        }
+    }
+
+    private static void add(short code, Set<KafkaError> found) {
+        if (code != 0) {
+            found.add(KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR));
         }
     }
 
@@ -59,7 +70,7 @@ public final class ErrorCodes {
                 List<?> codes = value instanceof List<?> list ? list : List.of(value);
                 for (Object each : codes) {
                     if (each instanceof Short code) {
-                        found.add(KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR));
+                        add(code, found);
                     }
                 }
             } else if (parts != null && value instanceof List<?> elements) {
@@ -67,6 +78,32 @@ public final class ErrorCodes {
             } else if (parts != null && value instanceof FieldValues part) {
                 collect(parts, part, found);
             }
+        }
+    }
+
+    /** Collects the error codes of a frame without decoding it. */
+    private static final class CodeWalk extends FieldWalk<FieldPlan> {
+
+        private static final Selector<FieldPlan> CODES = (message, struct, field) ->
+                field.valueType() == ScalarType.INT16 && FieldHints.isErrorCode(field.schema()) ? field : null;
+
+        private final MessagePlan plan;
+        private final Set<KafkaError> found = EnumSet.noneOf(KafkaError.class);
+
+        CodeWalk(MessagePlan plan, ByteBuffer response) {
+            super(plan.openFrame(response));
+            this.plan = plan;
+        }
+
+        Set<KafkaError> run() {
+            walkAll(plan.select(CODES));
+            return Collections.unmodifiableSet(found);
+        }
+
+        @Override
+        protected boolean visit(FieldPlan role, FieldPlan field, int structStart) {
+            add(in.readInt16(), found);
+            return true;
         }
     }
 }
