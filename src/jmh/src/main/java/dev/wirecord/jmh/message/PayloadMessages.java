@@ -9,6 +9,10 @@ import dev.wirecord.kafka.FetchResponse.SnapshotId;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ProduceRequest.PartitionProduceData;
 import dev.wirecord.kafka.ProduceRequest.TopicProduceData;
+import dev.wirecord.kafka.ProduceResponse;
+import dev.wirecord.kafka.ProduceResponseBuilder;
+import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
+import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
 import dev.wirecord.type.TaggedFields;
 import dev.wirecord.type.Uuids;
 import java.util.List;
@@ -44,6 +48,20 @@ public final class PayloadMessages {
                 Draw.list(partitions, i -> new PartitionProduceData(i, draw.records(FULL_BATCH), TaggedFields.EMPTY));
         TopicProduceData topic = new TopicProduceData("", TOPIC_ID, data, TaggedFields.EMPTY);
         return new ProduceRequest(null, (short) -1, 30_000, List.of(topic), TaggedFields.EMPTY);
+    }
+
+    /** A Produce response: 10 topics of 10 partitions without errors. */
+    public static ProduceResponse produced(Draw draw) {
+        IntFunction<ProduceResponse.PartitionProduceResponse> partition =
+                i -> new ProduceResponse_PartitionProduceResponseBuilder()
+                        .index(i)
+                        .baseOffset(draw.offset())
+                        .build();
+        IntFunction<ProduceResponse.TopicProduceResponse> topic = i -> new ProduceResponse_TopicProduceResponseBuilder()
+                .name(draw.name())
+                .partitionResponses(Draw.list(10, partition))
+                .build();
+        return new ProduceResponseBuilder().responses(Draw.list(10, topic)).build();
     }
 
     /** A Fetch response: 10 topics of 10 partitions with 4 KiB of records each. */

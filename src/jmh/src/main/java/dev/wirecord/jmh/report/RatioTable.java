@@ -33,7 +33,9 @@ public final class RatioTable {
         OURS("Ours"),
         LIMIT("Limit"),
         PROTOBUF("Protobuf"),
-        AVRO("Avro");
+        AVRO("Avro"),
+        /** The generated codec, as the baseline for code that avoids decoding. */
+        TYPED("Typed");
 
         private final String suffix;
 
@@ -84,9 +86,12 @@ public final class RatioTable {
         text.append(LocalDate.now(ZoneOffset.UTC)).append(", ns and bytes an operation, medians of all rounds\n\n");
         List<String> besideKafka = new ArrayList<>();
         List<String> besidePeers = new ArrayList<>();
+        List<String> besideTyped = new ArrayList<>();
         rows.forEach((name, sides) -> {
             if (sides.containsKey(Side.PROTOBUF) || sides.containsKey(Side.AVRO)) {
                 besidePeers.add(peersRow(name, sides));
+            } else if (sides.containsKey(Side.TYPED)) {
+                besideTyped.add(typedRow(name, sides));
             } else {
                 besideKafka.add(row(name, sides));
             }
@@ -97,6 +102,7 @@ public final class RatioTable {
                 besideKafka);
         appendTable(
                 text, "| operation | ours | protobuf/ours | avro/ours | ours B | protobuf B | avro B |", besidePeers);
+        appendTable(text, "| operation | typed | ours | ours/typed | typed B | ours B |", besideTyped);
         return text.toString();
     }
 
@@ -121,6 +127,20 @@ public final class RatioTable {
                 number(bytes[Side.OURS.ordinal()], 0),
                 number(bytes[Side.PROTOBUF.ordinal()], 0),
                 number(bytes[Side.AVRO.ordinal()], 0));
+        return "| " + cells + " |";
+    }
+
+    private static String typedRow(String name, Map<Side, List<BenchmarkResult>> sides) {
+        double[] time = values(sides, RatioTable::fastest);
+        double[] bytes = values(sides, RatioTable::allocated);
+        String cells = String.join(
+                " | ",
+                name,
+                number(time[Side.TYPED.ordinal()], 1),
+                number(time[Side.OURS.ordinal()], 1),
+                number(ratio(sides.get(Side.OURS), sides.get(Side.TYPED)), 2),
+                number(bytes[Side.TYPED.ordinal()], 0),
+                number(bytes[Side.OURS.ordinal()], 0));
         return "| " + cells + " |";
     }
 
