@@ -9,8 +9,11 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.NegotiatedVersions;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.entity.Entities;
+import dev.wirecord.entity.Entity;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
@@ -131,9 +134,47 @@ class ManualTest {
         assertEquals(Arrays.asList(asterisks, null, asterisks), values);
     }
 
+    @Test
+    void aTenantPrefix() {
+        var topic =
+                new MetadataRequest_MetadataRequestTopicBuilder().name("orders").build();
+        ByteBuffer request = ByteBuffer.wrap(frames.encodeRequest(
+                new RequestHeader(3, 12, 7, "me"),
+                new MetadataRequestBuilder().topics(List.of(topic)).build()));
+        var topics = List.of(
+                new MetadataResponse_MetadataResponseTopicBuilder()
+                        .name("red.orders")
+                        .build(),
+                new MetadataResponse_MetadataResponseTopicBuilder()
+                        .name("blue.orders")
+                        .build());
+        ByteBuffer response = ByteBuffer.wrap(frames.encodeResponse(
+                3,
+                12,
+                new ResponseHeader(7),
+                new MetadataResponseBuilder().topics(topics).build()));
+        // tag::manual[]
+        Entities entities = new Entities(registry);
+        List<Entity> named = entities.list(request);
+
+        ByteBuffer[] toBroker = entities.rename(request, (type, name) -> "blue." + name);
+        ByteBuffer[] toClient =
+                entities.rename(request, response, (type, name) -> name.startsWith("blue.") ? name.substring(5) : null);
+        // end::manual[]
+        assertEquals(Optional.of("orders"), named.get(0).name());
+        MetadataRequest forwarded =
+                (MetadataRequest) frames.decodeRequest(toBroker[0]).body();
+        assertEquals("blue.orders", forwarded.topics().get(0).name());
+        MetadataResponse shown =
+                (MetadataResponse) frames.decodeResponse(toClient[0], 3, 12).body();
+        assertEquals(
+                List.of("orders"),
+                shown.topics().stream().map(each -> each.name()).toList());
+    }
+
     /** The manual may break lines elsewhere. */
     @ParameterizedTest
-    @CsvSource({"kafka.md, 3", "wire.md, 4"})
+    @CsvSource({"kafka.md, 3", "wire.md, 4", "entities.md, 1"})
     void everyProgramOfAPageIsInATest(String page, int count) throws IOException {
         String tests = withoutSpaces(Files.readString(TESTS.resolve("ManualTest.java"))
                 + Files.readString(TESTS.resolve("ChangedPartsTest.java"))
