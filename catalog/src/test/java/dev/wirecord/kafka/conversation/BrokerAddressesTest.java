@@ -2,6 +2,7 @@ package dev.wirecord.kafka.conversation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -9,6 +10,8 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.BrokerAddresses;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.FieldSchema;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -108,6 +112,40 @@ class BrokerAddressesTest {
         ByteBuffer frame = frame(exchange, unknown);
 
         assertSame(frame, addresses.replace(exchange, frame));
+    }
+
+    @Test
+    void unsignedPortsOfControllersAreReplaced() {
+        DescribeQuorumResponseData.Listener listener =
+                new DescribeQuorumResponseData.Listener().setHost("10.0.0.1").setPort(50_000);
+        DescribeQuorumResponseData.Node node = new DescribeQuorumResponseData.Node();
+        node.listeners().add(listener);
+        DescribeQuorumResponseData response = new DescribeQuorumResponseData();
+        response.nodes().add(node);
+        Exchange exchange = exchange(ApiKeys.DESCRIBE_QUORUM, 2);
+        ByteBuffer frame = frame(exchange, response);
+        ByteBuffer direct = ByteBuffer.allocateDirect(frame.remaining() + 3)
+                .position(3)
+                .put(frame.duplicate())
+                .position(3);
+
+        ByteBuffer replaced = new BrokerAddresses(registry, broker -> broker.at(GATEWAY, broker.port() + 1))
+                .replace(exchange.id(), direct);
+
+        listener.setHost(GATEWAY).setPort(50_001);
+        assertEquals(frame(exchange, response), replaced);
+        assertEquals(frame, direct);
+        BrokerAddresses tooHigh = new BrokerAddresses(registry, broker -> broker.at(GATEWAY, 65_536));
+        assertThrows(InvalidValueException.class, () -> tooHigh.replace(exchange.id(), frame));
+    }
+
+    @Test
+    void aTruncatedResponseIsRejected() {
+        Exchange exchange = exchange(ApiKeys.FETCH, 17);
+        ByteBuffer frame = frame(exchange, new FetchResponseData());
+        frame.limit(frame.limit() - 1).putInt(0, frame.limit() - Integer.BYTES);
+
+        assertThrows(MalformedMessageException.class, () -> addresses.replace(exchange.id(), frame));
     }
 
     /** A new address in a new Kafka has to be looked at: do clients connect to it? */
