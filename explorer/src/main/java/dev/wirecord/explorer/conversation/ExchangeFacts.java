@@ -9,6 +9,8 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +71,8 @@ public record ExchangeFacts(
      */
     private static String clientId(ByteBuffer redacted) {
         try {
-            ByteReader in = ByteReader.of(redacted).skip(Integer.BYTES);
+            ByteReader in = ByteReader.viewOf(redacted, ReadProfile.STRICT, ReadLimits.DEFAULT)
+                    .skip(Integer.BYTES);
             String name = RequestHeader.CODEC.read(in, 1).clientId();
             return name == null || name.length() == MASKED_LENGTH ? "" : name;
         } catch (MalformedMessageException e) {
