@@ -59,6 +59,7 @@
             <includes>
               <include>projects/**/*.java</include>
             </includes>
+            <toggleOffOn/>
           </java>
         </configuration>
       </plugin>

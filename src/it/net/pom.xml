@@ -40,6 +40,11 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-testing</artifactId>
     </dependency>
+    <!-- The project "gateway" starts real brokers. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-oracle</artifactId>
+    </dependency>
     <!-- The project "topics" runs the packaged command. -->
     <dependency>
       <groupId>dev.wirecord</groupId>

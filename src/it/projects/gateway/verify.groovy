@@ -1,2 +1,9 @@
-// The tests ran.
-assert new File(basedir, 'target/surefire-reports/TEST-org.example.GatewayTest.xml').text.contains('tests="4"')
+// The tests ran, and gateways.md shows code of the tenant filter.
+[GatewayTest: 4, IsolationTest: 7, TenantsTest: 6].each { name, count ->
+    assert new File(basedir, "target/surefire-reports/TEST-org.example.${name}.xml").text.contains("tests=\"$count\"")
+}
+
+def filter = new File(basedir, 'src/main/java/org/example/TenantFilter.java').readLines()*.trim().join('\n')
+def shown = (new File(basedir, '../../../../site/gateways.md').text =~ /(?s)```java\n(.*?)```/).collect { it[1] }
+assert shown.size() == 1
+assert filter.contains(shown[0].readLines()*.trim().join('\n'))

@@ -1,0 +1,52 @@
+package org.example;
+
+import dev.wirecord.net.filter.Filter;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+
+/** Runs the gateway with its three filters. The {@code javax.net.ssl} system properties name its key and trust stores. */
+public final class Main {
+
+    private static final String USAGE = "usage: Main HOST:PORT BROKER_ID=GATEWAY_PORT=BROKER_HOST:BROKER_PORT...";
+
+    private Main() {}
+
+    /** Returns the filters. The first two see the names that tenants use, because the prefix comes after them. */
+    static List<Filter> filters() {
+        return List.of(
+                DenyTopicFilter.of("audit"),
+                new MaskFilter("payments"),
+                new TenantFilter(TenantFilter::fromCertificate));
+    }
+
+    public static void main(String[] args) throws NoSuchAlgorithmException {
+        // Without a trust store of its own, the gateway would accept a certificate from any public authority as a
+        // tenant's.
+        if (args.length < 2 || System.getProperty("javax.net.ssl.trustStore") == null) {
+            throw new IllegalArgumentException(
+                    USAGE + ", with -Djavax.net.ssl.keyStore and -Djavax.net.ssl.trustStore");
+        }
+        List<Gateway.Route> routes =
+                Arrays.stream(args).skip(1).map(Main::route).toList();
+        Gateway gateway = new Gateway(address(args[0]), routes, SSLContext.getDefault(), filters());
+        Runtime.getRuntime().addShutdownHook(new Thread(gateway::close));
+        System.out.println("Listening on " + gateway.bootstrapServers());
+    }
+
+    private static Gateway.Route route(String argument) {
+        String[] parts = argument.split("=", -1);
+        if (parts.length != 3) {
+            throw new IllegalArgumentException(USAGE + ", but a route was " + argument);
+        }
+        return new Gateway.Route(Integer.parseInt(parts[1]), Integer.parseInt(parts[0]), address(parts[2]));
+    }
+
+    private static InetSocketAddress address(String hostAndPort) {
+        URI uri = URI.create("//" + hostAndPort);
+        return new InetSocketAddress(uri.getHost(), uri.getPort());
+    }
+}
