@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.ErrorCodes;
+import dev.wirecord.conversation.Exchange;
 import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.explain.ValueReader;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -145,6 +150,25 @@ class EveryApiTest {
             accepted++;
         }
         assertTrue(accepted > 1000 && rejected > 1000, accepted + " accepted, " + rejected + " rejected");
+    }
+
+    @Test
+    void errorCodesInFramesAreThoseInTheirDecodedValues() {
+        for (Sample sample : SAMPLES) {
+            MessageSchema schema = sample.schema();
+            if (schema.type() != MessageType.RESPONSE || sample.number() > 2) {
+                continue;
+            }
+            RandomMessage response = sample.build(name -> name);
+            Conversation conversation = new Conversation();
+            Exchange exchange = conversation.request(sample.fullRequest());
+            conversation.answer(exchange, response.frame());
+
+            assertEquals(
+                    ErrorCodes.in(schema, ValueReader.read(schema, sample.version(), ByteBuffer.wrap(response.body))),
+                    ErrorCodes.in(REGISTRY, exchange),
+                    sample::toString);
+        }
     }
 
     private static ByteBuffer embed(ByteBuffer frame, ByteBuffer target) {

@@ -98,7 +98,7 @@ final class RandomMessage {
         return switch ((ScalarType) type) {
             case BOOL -> random.nextBoolean();
             case INT8 -> (byte) code(field.name());
-            case INT16 -> (short) random.nextInt();
+            case INT16 -> (short) random.nextInt(150);
             case UINT16 -> random.nextInt(1 << 16);
             case INT32 -> random.nextInt();
             case UINT32 -> Integer.toUnsignedLong(random.nextInt());

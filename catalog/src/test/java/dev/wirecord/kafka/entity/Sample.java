@@ -106,13 +106,17 @@ record Sample(MessageSchema schema, int version, int number) {
         return schema.type() == MessageType.REQUEST;
     }
 
+    /** Returns the request for a response, with a body only where Entities may read it. */
     private ByteBuffer request() {
         int apiKey = schema.apiKey();
         return apiKey == ApiKeys.FIND_COORDINATOR || apiKey == ApiKeys.JOIN_GROUP
-                ? new Sample(REGISTRY.request(apiKey).schema(), version, number)
-                        .build(name -> name)
-                        .frame()
+                ? fullRequest()
                 : TestFrames.header(apiKey, version);
+    }
+
+    ByteBuffer fullRequest() {
+        MessageSchema request = REGISTRY.request(schema.apiKey()).schema();
+        return new Sample(request, version, number).build(name -> name).frame();
     }
 
     @Override
