@@ -134,7 +134,7 @@ class DirectViewsTest {
 
     private static void assertForwardedInPlace(byte[] frame, Function<ByteBuffer, ByteBuffer[]> forward) {
         ByteBuffer direct = direct(frame);
-        forward.apply(direct.duplicate());
+        var unusedWarmUp = forward.apply(direct.duplicate());
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         ByteBuffer[] parts = forward.apply(direct.duplicate());

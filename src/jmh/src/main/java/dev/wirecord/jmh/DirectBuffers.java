@@ -77,7 +77,7 @@ public class DirectBuffers {
     private int at;
 
     // A field, so that the JIT cannot drop the decoding of the header.
-    private Object header;
+    private Object header = new RequestHeaderData();
 
     /** Builds the profile and the frames, and verifies that both sides decode the message that was encoded. */
     @Setup(Level.Trial)
