@@ -96,7 +96,7 @@ public final class ErrorCodes {
         }
 
         Set<KafkaError> run() {
-            walkAll(plan.select(CODES));
+            walkAll(plan, CODES);
             return Collections.unmodifiableSet(found);
         }
 

@@ -35,7 +35,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
     }
 
     void run() {
-        if (!walkAll(plan.select(EntitySite.SELECTOR))) {
+        if (!walkAll(plan, EntitySite.SELECTOR)) {
             throw locate(new UnsupportedEntityException("cannot drop an entity that is not in a list"), droppedPath);
         }
     }

@@ -79,24 +79,25 @@ public final class PartialRejection {
         int start = in.position();
         Denials denials = new Denials(in, policy);
         new EntityWalk(plan, in, RequestContext.NONE, denials).run();
+        int end = in.position();
         String releasing = RELEASED_PARTITIONS.get(id.apiKey());
         ArrayBounds released = releasing == null ? null : ArrayBounds.find(in, start, plan.body(), releasing);
         if (released != null) {
             denials.between(released.start(0), released.start(released.count())).clear();
         }
-        return denials.between(start, frame.limit()).isEmpty()
+        return denials.between(start, end).isEmpty()
                 ? Optional.empty()
-                : Optional.of(split(registry, frame, start, new RequestSplitter(plan, in, denials)));
+                : Optional.of(split(registry, frame, start, end, new RequestSplitter(plan, in, denials)));
     }
 
     private static PartialRejection split(
-            CodecRegistry registry, ByteBuffer frame, int start, RequestSplitter splitter) {
+            CodecRegistry registry, ByteBuffer frame, int start, int end, RequestSplitter splitter) {
         RequestId id = RequestId.peek(frame);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
         MessagePlan response = MessagePlan.of(registry.response(id.apiKey()), id.apiVersion());
-        FieldValues values = body(plan, frame, start);
+        FieldValues values = body(plan, frame.slice(0, end), start);
         RequestSplitter.Scope scope = new RequestSplitter.Scope(
-                plan.body(), start, frame.limit(), values, response.schema().body());
+                plan.body(), start, end, values, response.schema().body());
         Optional<KafkaError> error = splitter.errorOf(scope);
         if (error.isPresent()) {
             return whole(registry, frame, error.get());

@@ -2,6 +2,7 @@ package dev.wirecord.plan;
 
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.plan.Selection.Step;
+import dev.wirecord.schema.MessageType;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,14 @@ public abstract class FieldWalk<R> {
     protected abstract boolean visit(R role, FieldPlan field, int structStart);
 
     /**
-     * Walks a body to its last byte and rejects trailing bytes.
+     * Walks a body to its last byte and rejects trailing bytes, unless they follow a request. Brokers ignore those, and
+     * librdkafka sends three after a Metadata request for all topics.
      *
      * @return false if a value was dropped that is in no array
      */
-    protected final boolean walkAll(Selection<R> body) {
-        boolean isKept = walkStruct(body);
-        if (in.remaining() != 0) {
+    protected final boolean walkAll(MessagePlan plan, Selector<R> selector) {
+        boolean isKept = walkStruct(plan.select(selector));
+        if (in.remaining() != 0 && plan.schema().type() != MessageType.REQUEST) {
             throw in.malformed("unexpected bytes after the message");
         }
         return isKept;

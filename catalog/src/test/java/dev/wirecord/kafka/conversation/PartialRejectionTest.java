@@ -22,6 +22,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -206,6 +207,23 @@ class PartialRejectionTest {
                 merged.topics().stream()
                         .map(topic -> topic.name() + " " + topic.errorCode())
                         .toList());
+    }
+
+    @Test
+    void bytesAfterARequestAreIgnoredAsByABroker() {
+        // librdkafka 2.14 leaves four bytes for the null array of a Metadata v13 request, where one is read.
+        byte[] allTopics = HexFormat.of().parseHex("00000000" + "010000");
+        ByteBuffer request = ByteBuffer.wrap(FrameBytes.of(REGISTRY.request(3).schema(), 13, 9, "rdkafka", allTopics));
+        assertEquals(List.of(), ENTITIES.list(request));
+        assertEquals(List.of(request), List.of(ENTITIES.rename(request, (type, name) -> "a." + name)));
+
+        ByteBuffer named = request(
+                12,
+                new MetadataRequestData()
+                        .setTopics(List.of(new MetadataRequestTopic().setName("secret"), new MetadataRequestTopic().setName("a"))));
+        ByteBuffer padded = ByteBuffer.allocate(named.remaining() + 3).put(named.duplicate()).rewind();
+        padded.putInt(0, padded.remaining() - Integer.BYTES);
+        assertEquals(denySecret(named).remainingRequest(), denySecret(padded).remainingRequest());
     }
 
     @Test

@@ -114,13 +114,16 @@ class EveryApiTest {
     }
 
     @Test
-    void truncatedFramesAndTrailingBytesAreRejected() {
+    void truncatedFramesAndTrailingBytesOfResponsesAreRejected() {
         for (Sample sample : SAMPLES.stream().filter(Sample::isParsed).toList()) {
             byte[] frame = sample.build(name -> name).frame().array();
             for (int length : new int[] {frame.length + 1, frame.length - 1, Math.max(4, frame.length / 2)}) {
-                ByteBuffer changed =
-                        ByteBuffer.wrap(Arrays.copyOf(frame, length)).putInt(0, length - 4);
-                assertThrows(MalformedMessageException.class, () -> sample.list(changed), sample::toString);
+                ByteBuffer changed = resized(frame, length);
+                if (length > frame.length && sample.isRequest()) {
+                    assertEquals(sample.list(ByteBuffer.wrap(frame)), sample.list(changed), sample::toString);
+                } else {
+                    assertThrows(MalformedMessageException.class, () -> sample.list(changed), sample::toString);
+                }
             }
         }
     }
@@ -145,8 +148,16 @@ class EveryApiTest {
                 continue;
             }
             int start = frame.length - message.body.length;
-            sample.readWithKafkaClients(ByteBuffer.wrap(frame).position(start));
-            sample.readWithKafkaClients(renamed.position(start));
+            ByteBuffer rest = ByteBuffer.wrap(frame).position(start);
+            sample.readStartWithKafkaClients(rest);
+            if (rest.hasRemaining()) {
+                // Only a request may have trailing bytes, and the walk must end at the same byte as kafka-clients.
+                assertTrue(sample.isRequest(), sample::toString);
+                int end = rest.position();
+                assertEquals(sample.list(ByteBuffer.wrap(frame)), sample.list(resized(frame, end)), sample::toString);
+                assertThrows(MalformedMessageException.class, () -> sample.list(resized(frame, end - 1)));
+            }
+            sample.readWithKafkaClients(renamed.position(start).limit(renamed.limit() - rest.remaining()));
             accepted++;
         }
         assertTrue(accepted > 1000 && rejected > 1000, accepted + " accepted, " + rejected + " rejected");
@@ -169,6 +180,10 @@ class EveryApiTest {
                     ErrorCodes.in(REGISTRY, exchange),
                     sample::toString);
         }
+    }
+
+    private static ByteBuffer resized(byte[] frame, int length) {
+        return ByteBuffer.wrap(Arrays.copyOf(frame, length)).putInt(0, length - Integer.BYTES);
     }
 
     private static ByteBuffer embed(ByteBuffer frame, ByteBuffer target) {

@@ -70,10 +70,16 @@ record Sample(MessageSchema schema, int version, int number) {
 
     /** Parses a body, which kafka-clients must read to its last byte. */
     ApiMessage readWithKafkaClients(ByteBuffer body) {
+        ApiMessage message = readStartWithKafkaClients(body);
+        assertEquals(0, body.remaining(), this::toString);
+        return message;
+    }
+
+    /** Parses a body, and leaves the position after it. */
+    ApiMessage readStartWithKafkaClients(ByteBuffer body) {
         ApiMessageType api = ApiMessageType.fromApiKey((short) schema.apiKey());
         ApiMessage message = isRequest() ? api.newRequest() : api.newResponse();
         message.read(new ByteBufferAccessor(body), (short) version);
-        assertEquals(0, body.remaining(), this::toString);
         return message;
     }
 
@@ -102,7 +108,7 @@ record Sample(MessageSchema schema, int version, int number) {
         return keys;
     }
 
-    private boolean isRequest() {
+    boolean isRequest() {
         return schema.type() == MessageType.REQUEST;
     }
 

@@ -145,8 +145,7 @@ class EntitiesTest {
                 "1 | 03c1a7 01 00                 | string must be valid UTF-8",
                 "1 | 00 01 00                     | group has the invalid length -1",
                 "1 | 0267 00 00                   | sources has the invalid element count -1",
-                "1 | 0267 ffffffff07 00           | sources has the invalid element count 2147483646",
-                "1 | 0267 01 00 00                | unexpected bytes after the message"
+                "1 | 0267 ffffffff07 00           | sources has the invalid element count 2147483646"
             })
     void rejectsWhatKafkaCouldParseDifferently(int version, String body, String reason) {
         ByteBuffer frame = frame(version, body);
