@@ -220,8 +220,12 @@ class PartialRejectionTest {
         ByteBuffer named = request(
                 12,
                 new MetadataRequestData()
-                        .setTopics(List.of(new MetadataRequestTopic().setName("secret"), new MetadataRequestTopic().setName("a"))));
-        ByteBuffer padded = ByteBuffer.allocate(named.remaining() + 3).put(named.duplicate()).rewind();
+                        .setTopics(List.of(
+                                new MetadataRequestTopic().setName("secret"),
+                                new MetadataRequestTopic().setName("a"))));
+        ByteBuffer padded = ByteBuffer.allocate(named.remaining() + 3)
+                .put(named.duplicate())
+                .rewind();
         padded.putInt(0, padded.remaining() - Integer.BYTES);
         assertEquals(denySecret(named).remainingRequest(), denySecret(padded).remainingRequest());
     }
