@@ -10,10 +10,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 
 /** Sends the filtered requests of one client to a broker, and its responses back into the filters. */
 final class Relay extends ChannelInboundHandlerAdapter {
@@ -33,7 +35,13 @@ final class Relay extends ChannelInboundHandlerAdapter {
             broker = connect(client);
         }
         // The frame counts against the client's in-flight limits until it is written, which is the back pressure.
-        broker.addListener(connected -> broker.channel().write(frame));
+        broker.addListener(connected -> {
+            if (connected.isSuccess()) {
+                broker.channel().write(frame);
+            } else {
+                ReferenceCountUtil.release(frame);
+            }
+        });
     }
 
     private ChannelFuture connect(ChannelHandlerContext client) {
@@ -55,26 +63,30 @@ final class Relay extends ChannelInboundHandlerAdapter {
                 });
     }
 
+    private void whenConnected(Consumer<Channel> action) {
+        if (broker != null) {
+            broker.addListener(connected -> {
+                if (connected.isSuccess()) {
+                    action.accept(broker.channel());
+                }
+            });
+        }
+    }
+
     @Override
     public void channelReadComplete(ChannelHandlerContext client) {
-        if (broker != null) {
-            broker.addListener(connected -> broker.channel().flush());
-        }
+        whenConnected(Channel::flush);
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext client) {
-        if (broker != null) {
-            broker.channel().config().setAutoRead(client.channel().isWritable());
-        }
+        whenConnected(channel -> channel.config().setAutoRead(client.channel().isWritable()));
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext client) {
-        if (broker != null) { // Requests with acks=0 may still be on their way.
-            broker.addListener(connected ->
-                    broker.channel().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
-        }
+        // Not at once, because requests with acks=0 may still be on their way.
+        whenConnected(channel -> channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
     }
 
     @Override
