@@ -1,5 +1,6 @@
 package org.example;
 
+import dev.wirecord.net.filter.Filter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
@@ -8,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A plaintext gateway in a JVM of its own, for load tests. The arguments are its port and the port of broker 1. It prints a
- * line of statistics for each line of input, and ends with its input.
+ * A plaintext gateway in a JVM of its own, for load tests; every client is the tenant "load". The arguments are its port and
+ * the port of broker 1. It prints a line of statistics for each line of input, and ends with its input.
  */
 final class GatewayProcess {
 
@@ -18,7 +19,8 @@ final class GatewayProcess {
     public static void main(String[] ports) throws IOException {
         InetSocketAddress bootstrap = new InetSocketAddress("127.0.0.1", Integer.parseInt(ports[0]));
         InetSocketAddress broker = new InetSocketAddress("127.0.0.1", Integer.parseInt(ports[1]));
-        try (Gateway gateway = new Gateway(bootstrap, List.of(new Gateway.Route(0, 1, broker)), null, List.of())) {
+        List<Filter> filters = List.of(new TenantFilter(client -> "load"));
+        try (Gateway gateway = new Gateway(bootstrap, List.of(new Gateway.Route(0, 1, broker)), null, filters)) {
             System.out.println(gateway.bootstrapServers());
             for (int read = System.in.read(); read >= 0; read = System.in.read()) {
                 if (read == '\n') {
