@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -225,8 +226,14 @@ final class FilterSession {
     }
 
     private void writeResponse(ClientCall call, Response response) {
-        call.retain();
-        ByteBuf frame = FrameBuffers.wrap(ctx.alloc(), response.buffers(), call::release);
+        ByteBuffer[] segments = response.buffers();
+        ByteBuf frame;
+        if (FrameBuffers.isSmall(segments)) {
+            frame = FrameBuffers.copy(ctx.alloc(), segments);
+        } else {
+            call.retain();
+            frame = FrameBuffers.wrap(ctx.alloc(), segments, call::release);
+        }
         int size = frame.readableBytes();
         needsFlush = true;
         call.retain();

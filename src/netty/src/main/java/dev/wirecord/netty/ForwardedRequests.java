@@ -4,6 +4,7 @@ import dev.wirecord.net.filter.Request;
 import dev.wirecord.net.filter.Response;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -41,16 +42,9 @@ final class ForwardedRequests {
             next.response().complete(Response.disconnect());
             return;
         }
-        ClientCall call = next.call();
-        call.retain();
-        limits.hold(call);
         ByteBuf frame;
         try {
-            frame = FrameBuffers.wrap(ctx.alloc(), next.request().buffers(), () -> {
-                call.release();
-                // Later, because this runs in the middle of another channel's flush.
-                tasks.submitLater(() -> limits.drop(call));
-            });
+            frame = frame(next.call(), next.request());
         } catch (RuntimeException | OutOfMemoryError e) {
             next.response().complete(Response.disconnect());
             throw e;
@@ -63,6 +57,21 @@ final class ForwardedRequests {
         } else {
             next.response().complete(Response.none());
         }
+    }
+
+    private ByteBuf frame(ClientCall call, Request request) {
+        ByteBuffer[] segments = request.buffers();
+        // Without a response, only the release of the frame shows that the request has left.
+        if (request.expectsResponse() && FrameBuffers.isSmall(segments)) {
+            return FrameBuffers.copy(ctx.alloc(), segments);
+        }
+        call.retain();
+        limits.hold(call);
+        return FrameBuffers.wrap(ctx.alloc(), segments, () -> {
+            call.release();
+            // Later, because this runs in the middle of another channel's flush.
+            tasks.submitLater(() -> limits.drop(call));
+        });
     }
 
     /**

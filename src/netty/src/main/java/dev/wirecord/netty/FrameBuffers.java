@@ -9,7 +9,20 @@ import java.nio.ByteBuffer;
 /** Turns the segments of a frame into one {@link ByteBuf} without copying the direct ones. */
 final class FrameBuffers {
 
+    /** Up to this size a copy is cheaper than a composite and a gathering write. */
+    private static final int SMALL_FRAME_BYTES = 1024;
+
     private FrameBuffers() {}
+
+    /** Returns whether {@link #copy} is cheaper than {@link #wrap}. */
+    static boolean isSmall(ByteBuffer[] segments) {
+        return length(segments, 0, segments.length) <= SMALL_FRAME_BYTES;
+    }
+
+    /** Copies the segments into one direct buffer, and leaves their positions unchanged. */
+    static ByteBuf copy(ByteBufAllocator allocator, ByteBuffer[] segments) {
+        return directCopy(allocator, segments, 0, segments.length);
+    }
 
     /**
      * Wraps the segments, and leaves their positions unchanged.
@@ -40,15 +53,20 @@ final class FrameBuffers {
 
     /** Copies heap segments, because a single heap component makes a socket channel copy the whole composite. */
     private static ByteBuf directCopy(ByteBufAllocator allocator, ByteBuffer[] segments, int start, int end) {
-        int length = 0;
-        for (int i = start; i < end; i++) {
-            length += segments[i].remaining();
-        }
+        int length = length(segments, start, end);
         ByteBuf copy = allocator.directBuffer(length, length);
         for (int i = start; i < end; i++) {
             copy.writeBytes(segments[i].duplicate());
         }
         return copy;
+    }
+
+    private static int length(ByteBuffer[] segments, int start, int end) {
+        int length = 0;
+        for (int i = start; i < end; i++) {
+            length += segments[i].remaining();
+        }
+        return length;
     }
 
     private static final class NotifyingComposite extends CompositeByteBuf {

@@ -202,7 +202,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
         /**
          * Sets how many requests of a connection may be in flight; 128 by default. A request is in flight until its response
-         * has been written to the channel and the next handler has released its frame.
+         * has been written to the channel or, with {@code acks=0}, until the next handler has released its frame.
          *
          * @throws IllegalArgumentException if the count is not positive
          */

@@ -5,17 +5,22 @@ import static dev.wirecord.netty.KafkaFrames.heartbeat;
 import static dev.wirecord.netty.KafkaFrames.heartbeatResponse;
 import static dev.wirecord.netty.KafkaFrames.produce;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.filter.Response;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +89,26 @@ class KafkaFilterHandlerTest extends EmbeddedHandlerFixture {
 
         assertClientGot(heartbeatResponse(1, 6));
         assertOutcomes(Outcome.RESPONDED);
+    }
+
+    @Test
+    void aRenamedRequestIsAViewThatKeepsTheClientsBufferAlive() {
+        CountingAllocator allocator = new CountingAllocator();
+        channel.config().setAllocator(allocator);
+        install(handler(
+                (request, context, next) -> next.send(request.rename((type, name) -> "tenant." + name)),
+                Filter.authorize((type, name, client) -> KafkaError.NONE)));
+        ByteBuf received = direct(produce(1, 1, "t", 100_000));
+
+        channel.writeInbound(received);
+        ByteBuf forwarded = channel.readInbound();
+        ChannelFuture unused = channel.close();
+
+        assertTrue(forwarded.isDirect(), "a socket channel would copy it");
+        assertTrue(allocator.allocatedBytes() < 1000, allocator.allocatedBytes() + " bytes");
+        assertEquals(1, received.refCnt());
+        assertArrayEquals(produce(1, 1, "tenant.t", 100_000), KafkaFrames.consume(forwarded));
+        assertEquals(0, received.refCnt());
     }
 
     @Test
