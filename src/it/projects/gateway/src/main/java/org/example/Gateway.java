@@ -79,9 +79,8 @@ public final class Gateway implements AutoCloseable {
 
     private FilterChain withAddressRewriting(List<Filter> filters) {
         List<Filter> all = new ArrayList<>(filters);
-        all.add(
-                0,
-                (request, context, next) ->
+        // Last, so that it gets the broker's frame in one piece: joining a renamed one would copy its records.
+        all.add((request, context, next) ->
                         next.send(request).thenApply(response -> response.withBrokerAddresses(this::advertise)));
         return FilterChain.of(all);
     }
