@@ -81,7 +81,7 @@ public final class Gateway implements AutoCloseable {
         List<Filter> all = new ArrayList<>(filters);
         // Last, so that it gets the broker's frame in one piece: joining a renamed one would copy its records.
         all.add((request, context, next) ->
-                        next.send(request).thenApply(response -> response.withBrokerAddresses(this::advertise)));
+                next.send(request).thenApply(response -> response.withBrokerAddresses(this::advertise)));
         return FilterChain.of(all);
     }
 
