@@ -48,6 +48,16 @@ public final class Request {
         return derived;
     }
 
+    /** Returns whether this request has left the filters, and its response returns to them instead of going to the client. */
+    public boolean isFromFilters() {
+        return origin != null;
+    }
+
+    /** Returns whether the client's request has acks=0. For it, a filter may send requests that do expect responses. */
+    public boolean servesAcksZero() {
+        return !(origin == null ? exchange : origin.exchange).expectsResponse();
+    }
+
     public Exchange exchange() {
         return exchange;
     }

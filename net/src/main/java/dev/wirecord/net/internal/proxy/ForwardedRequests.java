@@ -78,9 +78,9 @@ final class ForwardedRequests {
         return !pending.isEmpty();
     }
 
-    /** Returns whether a request was forwarded whose arrival no response confirms. */
+    /** Returns whether a client's acks=0 request was forwarded, and no response has confirmed its arrival. */
     synchronized boolean hasAcksZero() {
-        return acksZeroCount > 0;
+        return acksZeroCount > 0 || pending.keySet().stream().anyMatch(Request::servesAcksZero);
     }
 
     /** Makes all pending and later requests close the client's connection. */

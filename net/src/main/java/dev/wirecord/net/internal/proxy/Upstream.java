@@ -78,7 +78,7 @@ final class Upstream implements RuleChain.Terminal {
 
     @Override
     public CompletionStage<Response> handle(Request request) throws IOException {
-        if (request.session().isDraining() && request.exchange().expectsResponse()) {
+        if (request.session().isDraining() && !request.servesAcksZero()) {
             // Its delay was cut short, and its client will retry.
             return Response.none().now();
         }
@@ -168,7 +168,8 @@ final class Upstream implements RuleChain.Terminal {
         }
         forwarded.remove(request);
         // Waiting passes the client's back pressure on to the broker, and leaves the stream to a streamed response.
-        return !match.isOldest() || client.awaitSent(request);
+        // Filters need their responses even if the client is gone, to forward its remaining acks=0 requests.
+        return !match.isOldest() || request.isFromFilters() || client.awaitSent(request);
     }
 
     private Response.Streamed stream(Request request, FrameInput frames) {
