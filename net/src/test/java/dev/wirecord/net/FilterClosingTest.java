@@ -4,15 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
+import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.rule.Moment;
 import dev.wirecord.record.RecordBatchBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -79,6 +83,31 @@ class FilterClosingTest {
 
             assertEquals(
                     20, kafka.topic("orders").await(20, MockRequests.TIMEOUT).size());
+        }
+    }
+
+    @Test
+    void aClientReconnectsAlthoughAFilterFailsOnTheBrokersDisconnect() throws Exception {
+        Filter reading = (request, context, next) ->
+                next.send(request).thenApply(response -> request.respond(response.body()));
+
+        assertEquals(List.of(), responsesWhenTheBrokerDisconnects(reading));
+    }
+
+    @Test
+    void aClientReconnectsAlthoughAFilterRespondsInPlaceOfTheDisconnect() throws Exception {
+        Filter fallback = (request, context, next) -> next.send(request)
+                .thenApply(response -> request.respond(new HeartbeatResponseBuilder().build()));
+
+        assertEquals(List.of(1), responsesWhenTheBrokerDisconnects(fallback));
+    }
+
+    private List<Integer> responsesWhenTheBrokerDisconnects(Filter filter) throws Exception {
+        kafka.on(HeartbeatRequest.class).disconnect(Moment.BEFORE_HANDLING);
+        try (KafkaProxy proxy =
+                        KafkaProxy.builder(kafka.address()).filter(filter).start();
+                RawClient client = new RawClient(proxy.address())) {
+            return client.add(4, HEARTBEAT).send().readUntilClosed();
         }
     }
 }

@@ -32,6 +32,8 @@ public final class FilterCall {
     private final CompletableFuture<Response> response = new CompletableFuture<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
+    private volatile boolean isUpstreamClosed;
+
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
     private @Nullable CompletionStage<Response> pending;
@@ -102,6 +104,11 @@ public final class FilterCall {
         var unused = stage.whenComplete((result, error) -> {
             if (error == null) {
                 end(outcomeOf(result), () -> result);
+            } else if (isUpstreamClosed) {
+                // Most likely a filter has read the body of a disconnect. Clients retry after a disconnect, but not
+                // after UNKNOWN_SERVER_ERROR.
+                LOG.log(Level.DEBUG, () -> "Failed to filter " + first + " after its upstream closed", error);
+                end(Outcome.DISCONNECTED, Response::disconnect);
             } else {
                 end(Outcome.FAILED, () -> failure(first, FilterStep.unwrap(error)));
             }
@@ -152,6 +159,9 @@ public final class FilterCall {
             synchronized (this) {
                 upstreamCalls--;
                 runningSince = System.nanoTime();
+            }
+            if (received != null && received.isDisconnect()) {
+                isUpstreamClosed = true;
             }
             // The filters handle the response in here, on the clock and with the buffers still valid.
             if (error == null) {

@@ -85,7 +85,10 @@ public final class FilterStage implements Handler {
         CompletableFuture<CompletionStage<Response>> handled = new CompletableFuture<>();
         nextCalls.execute(() -> handled.complete(handleNext(request)));
         return handled.thenCompose(stage -> stage).thenApply(response -> {
-            if (!outgoing.expectsResponse() && !(response instanceof Response.Close)) {
+            if (response instanceof Response.Close) {
+                // A filter may still respond, but the connection must not outlive the one to its broker.
+                origin.markLast();
+            } else if (!outgoing.expectsResponse()) {
                 return dev.wirecord.net.filter.Response.none();
             }
             // The fragment of a Close is dropped, because no filter could have seen it.
