@@ -5,7 +5,6 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.ref.Cleaner;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,29 +19,18 @@ public final class FilterCall {
 
     private static final Logger LOG = System.getLogger(FilterCall.class.getName());
 
-    /** Starts its thread only when a call is first abandoned. */
-    private static final class Abandoned {
-        static final Cleaner CLEANER = Cleaner.create();
-    }
-
     private final FilterConnection connection;
     private final Next upstream;
 
     private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
-    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final BufferLeases buffers = new BufferLeases();
 
     private volatile boolean isUpstreamClosed;
 
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
-    private @Nullable CompletionStage<Response> pending;
     private @Nullable Outcome outcome;
-
-    /** The parties that may still read the buffers: the filters, each upstream call, and the thread that creates the response. */
-    private int bufferUsers = 1;
-
-    private boolean filtersUseBuffers = true;
     private int upstreamCalls;
     private long spentNanos;
     private long runningSince = System.nanoTime();
@@ -63,11 +51,11 @@ public final class FilterCall {
     }
 
     /**
-     * Completes when no filter can read the request's frame or the upstream responses any more. After a timeout or a close,
-     * that is when the filter's stage has completed after all or has been garbage collected.
+     * Completes when no filter can read the request's frame or the upstream responses any more. If a filter's stage outlives
+     * the call, as after a timeout, that is when the stage has completed after all or has been garbage collected.
      */
     public CompletionStage<Void> released() {
-        return released;
+        return buffers.released();
     }
 
     /**
@@ -89,7 +77,6 @@ public final class FilterCall {
     /** Ends the call without any filter having seen the request. */
     void skipFilters(Response result, Outcome how) {
         end(how, () -> result);
-        releaseFilters();
     }
 
     void start(Request first) {
@@ -112,16 +99,7 @@ public final class FilterCall {
             } else {
                 end(Outcome.FAILED, () -> failure(first, FilterStep.unwrap(error)));
             }
-            releaseFilters();
         });
-        boolean hasEnded;
-        synchronized (this) {
-            pending = filtersUseBuffers ? stage : null;
-            hasEnded = outcome != null;
-        }
-        if (hasEnded) {
-            abandonFilters();
-        }
     }
 
     private static Outcome outcomeOf(Response result) {
@@ -152,33 +130,26 @@ public final class FilterCall {
             if (upstreamCalls++ == 0) {
                 spentNanos += System.nanoTime() - runningSince;
             }
-            bufferUsers++;
         }
-        CompletableFuture<Response> result = new CompletableFuture<>();
-        var unused = FilterStep.attempt(() -> upstream.send(outgoing)).whenComplete((received, error) -> {
-            synchronized (this) {
-                upstreamCalls--;
-                runningSince = System.nanoTime();
-            }
-            if (received != null && received.isDisconnect()) {
-                isUpstreamClosed = true;
-            }
-            // The filters handle the response in here, on the clock and with the buffers still valid.
-            if (error == null) {
-                result.complete(received);
-            } else {
-                result.completeExceptionally(error);
-            }
-            releaseBuffers();
-        });
+        CompletionStage<Response> result = FilterStep.attempt(() -> upstream.send(outgoing))
+                .whenComplete((received, error) -> {
+                    synchronized (this) {
+                        upstreamCalls--;
+                        runningSince = System.nanoTime();
+                    }
+                    if (received != null && received.isDisconnect()) {
+                        isUpstreamClosed = true;
+                    }
+                });
         if (!isOwn) {
             forwarded.complete(null);
         }
         return result;
     }
 
-    synchronized boolean isOpen() {
-        return outcome == null;
+    /** Keeps the buffers valid for one filter or upstream request, and returns null if the call has ended. */
+    synchronized BufferLeases.@Nullable Lease leaseBuffers() {
+        return outcome == null ? buffers.acquire() : null;
     }
 
     static CompletionStage<Response> hasEnded(Request late) {
@@ -211,13 +182,11 @@ public final class FilterCall {
                             + " from " + connection.remoteAddress());
             return expired.error(KafkaError.REQUEST_TIMED_OUT);
         });
-        abandonFilters();
         return timeoutNanos;
     }
 
     void cancel() {
         end(Outcome.DISCONNECTED, Response::disconnect);
-        abandonFilters();
     }
 
     private void end(Outcome how, Supplier<Response> result) {
@@ -232,7 +201,6 @@ public final class FilterCall {
             return false;
         }
         outcome = how;
-        bufferUsers++;
         return true;
     }
 
@@ -245,38 +213,6 @@ public final class FilterCall {
             response.complete(Response.disconnect());
         }
         forwarded.complete(null);
-        releaseBuffers();
-    }
-
-    /** Waits for filters that outlive the call. An unreachable stage can never complete, so nothing is working on it. */
-    private void abandonFilters() {
-        CompletionStage<Response> stage;
-        synchronized (this) {
-            stage = pending;
-            pending = null;
-        }
-        if (stage != null) {
-            Abandoned.CLEANER.register(stage, this::releaseFilters);
-        }
-    }
-
-    private void releaseFilters() {
-        synchronized (this) {
-            if (!filtersUseBuffers) {
-                return;
-            }
-            filtersUseBuffers = false;
-            pending = null;
-        }
-        releaseBuffers();
-    }
-
-    private void releaseBuffers() {
-        synchronized (this) {
-            if (--bufferUsers > 0) {
-                return;
-            }
-        }
-        released.complete(null);
+        buffers.close();
     }
 }

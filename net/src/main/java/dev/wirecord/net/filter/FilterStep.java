@@ -25,18 +25,19 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     @Override
     public CompletionStage<Response> send(Request request) {
         Objects.requireNonNull(request, "request");
+        BufferLeases.Lease lease = call.leaseBuffers();
+        if (lease == null) {
+            return FilterCall.hasEnded(request);
+        }
         CompletionStage<Response> response =
                 index < connection.filters().size() ? filter(request) : sendUpstream(request);
-        return response.handle((result, error) -> error == null
+        return lease.endAfter(response.handle((result, error) -> error == null
                 ? Objects.requireNonNull(result, "a stage completed with null instead of a Response")
                         .forRequest(request)
-                : recover(request, unwrap(error)));
+                : recover(request, unwrap(error))));
     }
 
     private CompletionStage<Response> filter(Request request) {
-        if (!call.isOpen()) {
-            return FilterCall.hasEnded(request);
-        }
         return attempt(() -> connection
                 .filters()
                 .get(index)

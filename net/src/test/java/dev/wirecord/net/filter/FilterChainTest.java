@@ -397,6 +397,24 @@ class FilterChainTest {
     }
 
     @Test
+    void aLaterFilterKeepsItsBuffersWhenAnEarlierOneStopsWaiting() throws Exception {
+        CompletableFuture<Response> slow = new CompletableFuture<>();
+        Filter impatient = (request, context, next) -> {
+            // What completeOnTimeout does.
+            CompletableFuture<Response> response = next.send(request).toCompletableFuture();
+            response.complete(request.respond(ALIVE));
+            return response;
+        };
+
+        FilterCall call = handle(frame(4, HEARTBEAT), impatient, (request, context, next) -> slow);
+
+        assertEquals(ALIVE, await(call.response()).body());
+        assertFalse(call.released().toCompletableFuture().isDone());
+        slow.complete(Response.disconnect());
+        await(call.released());
+    }
+
+    @Test
     void invalidConfigsAreRejected() {
         assertEquals(
                 "timeout must be positive, but was PT0S",
