@@ -95,11 +95,11 @@ public final class FilterConnection implements AutoCloseable {
 
     private void admit(FrameParts frame, FilterCall call) {
         Exchange exchange = Request.exchange(frame.whole());
-        if (VersionLimits.isTooNew(exchange.id())) {
+        if (VersionLimits.isTooNew(exchange.id(), codecs.registry())) {
             RequestHeader header =
                     new RequestHeader(ApiKeys.API_VERSIONS, 0, exchange.id().correlationId(), null);
             Request request = new Request(Codecs.CATALOG, header, frame, true);
-            call.skipFilters(request.respond(VersionLimits.unsupportedVersion()), Outcome.RESPONDED);
+            call.skipFilters(request.respond(VersionLimits.unsupportedVersion(codecs.registry())), Outcome.RESPONDED);
         } else if (exchange.isToken()) {
             disconnect(call, "filters cannot inspect a frame without a request header, such as a raw SASL token");
         } else if (!codecs.knows(exchange.id())) {

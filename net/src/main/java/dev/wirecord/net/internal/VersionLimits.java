@@ -27,19 +27,26 @@ public final class VersionLimits {
 
     private VersionLimits() {}
 
-    /** Returns whether a request is an ApiVersions request whose response could not be narrowed. */
-    public static boolean isTooNew(RequestId id) {
-        return id.apiKey() == ApiKeys.API_VERSIONS && id.apiVersion() > API_VERSIONS.highest();
+    /** Returns whether a request is an ApiVersions request in a version that the catalog or a registry lacks. */
+    public static boolean isTooNew(RequestId id, CodecRegistry registry) {
+        return id.apiKey() == ApiKeys.API_VERSIONS
+                && id.apiVersion() > apiVersions(registry).highest();
+    }
+
+    /** The catalog's codec narrows the response, and the registry's decodes it for filters, so both need the version. */
+    private static Versions apiVersions(CodecRegistry registry) {
+        int highest = registry.request(ApiKeys.API_VERSIONS).versions().highest();
+        return Versions.range(API_VERSIONS.lowest(), Math.min(highest, API_VERSIONS.highest()));
     }
 
     /** Returns the response that makes a client repeat such a request in a known version (KIP-511). */
-    public static ApiVersionsResponse unsupportedVersion() {
+    public static ApiVersionsResponse unsupportedVersion(CodecRegistry registry) {
         return new ApiVersionsResponseBuilder()
                 .errorCode(KafkaError.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(new ApiVersionsResponse_ApiVersionBuilder()
                         .apiKey((short) ApiKeys.API_VERSIONS)
                         .minVersion((short) API_VERSIONS.lowest())
-                        .maxVersion((short) API_VERSIONS.highest())
+                        .maxVersion((short) apiVersions(registry).highest())
                         .build()))
                 .build();
     }
@@ -69,7 +76,7 @@ public final class VersionLimits {
 
     private static Optional<ApiVersion> restrict(ApiVersion api, CodecRegistry registry) {
         Versions known = api.apiKey() == ApiKeys.API_VERSIONS
-                ? API_VERSIONS
+                ? apiVersions(registry)
                 : registry.api(api.apiKey())
                         .flatMap(Api::request)
                         .map(CodecEntry::versions)

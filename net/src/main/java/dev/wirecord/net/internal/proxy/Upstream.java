@@ -82,9 +82,9 @@ final class Upstream implements RuleChain.Terminal {
             // Its delay was cut short, and its client will retry.
             return Response.none().now();
         }
-        if (VersionLimits.isTooNew(request.id())) {
+        if (VersionLimits.isTooNew(request.id(), Catalog.REGISTRY)) {
             dispatcher.countUndecoded(request, null);
-            return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion())
+            return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion(Catalog.REGISTRY))
                     .now();
         }
         if (mayFailOver) {
