@@ -1,5 +1,6 @@
 package org.example.fork;
 
+import dev.wirecord.annotation.EntityType;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
@@ -8,7 +9,7 @@ import dev.wirecord.codec.KafkaRequest;
 /** Kafka's Heartbeat request, with a version that only the fork has. */
 @KafkaMessage(apiKey = 12, type = MessageType.REQUEST, versions = "0-5", flexible = "4+")
 public record HeartbeatRequest(
-        String groupId,
+        @KafkaField(entityType = EntityType.GROUP_ID) String groupId,
         int generationId,
         String memberId,
 

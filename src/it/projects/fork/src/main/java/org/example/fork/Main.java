@@ -56,5 +56,6 @@ public final class Main {
                             .request()
                             .zone());
         }
+        Filters.run(registry);
     }
 }
