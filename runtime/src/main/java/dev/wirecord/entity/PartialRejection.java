@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Rejects some topics, groups or transactional ids of a request, and leaves the rest to be forwarded.
  *
  * <p>A denied entity fails its own element of the request, as it does on a broker. Where the response has no element for it, as
- * for the group of a JoinGroup request, the whole request fails. All frames have their size prefix, and no position changes.
- * Results are copies. Immutable and thread-safe.
+ * for the group of a JoinGroup request, the whole request fails. A producer's AddPartitionsToTxn is atomic: its other
+ * partitions get OPERATION_NOT_ATTEMPTED. All frames have their size prefix, and no position changes. Results are copies.
+ * Immutable and thread-safe.
  */
 public final class PartialRejection {
 
@@ -52,6 +53,9 @@ public final class PartialRejection {
 
     /** Closes a fetch session, and starts no other (KIP-227). */
     private static final int FINAL_EPOCH = -1;
+
+    /** Only brokers send the later versions of AddPartitionsToTxn. */
+    private static final int LAST_PRODUCER_VERSION = 3;
 
     private record Forwarding(ByteBuffer request, SplitStruct split, MessagePlan response) {}
 
@@ -117,7 +121,15 @@ public final class PartialRejection {
             return new PartialRejection(null, isAcksZero ? null : errorsOnly(id, response.schema(), split));
         }
         ByteBuffer request = withBody(plan, frame, start, new FieldValues(remaining, values.unknownTags()));
-        return new PartialRejection(new Forwarding(request, split, response), null);
+        PartialRejection partial = new PartialRejection(new Forwarding(request, split, response), null);
+        if (id.apiKey() == ApiKeys.ADD_PARTITIONS_TO_TXN && id.apiVersion() <= LAST_PRODUCER_VERSION) {
+            // After any error a producer assumes that nothing was added, and would never end the transaction.
+            Optional<ByteBuffer> others =
+                    whole(registry, request, KafkaError.OPERATION_NOT_ATTEMPTED).response();
+            return new PartialRejection(
+                    null, others.map(partial::merge).orElseGet(() -> errorsOnly(id, response.schema(), split)));
+        }
+        return partial;
     }
 
     private static PartialRejection whole(CodecRegistry registry, ByteBuffer frame, KafkaError error) {

@@ -29,6 +29,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
@@ -53,6 +57,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
@@ -250,6 +255,28 @@ class PartialRejectionTest {
                                 parse(header(incremental), inSession.response().orElseThrow()))
                         .errorCode());
         assertThrows(IllegalStateException.class, () -> inSession.merge(full));
+    }
+
+    @Test
+    void aProducerAddsAllPartitionsToItsTransactionOrNone() {
+        AddPartitionsToTxnRequestData add = new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId("x");
+        for (String topic : List.of("a", "secret")) {
+            add.v3AndBelowTopics()
+                    .add(new AddPartitionsToTxnTopic().setName(topic).setPartitions(List.of(0)));
+        }
+        ByteBuffer request = request(3, add);
+
+        PartialRejection rejection = denySecret(request);
+
+        assertEquals(Optional.empty(), rejection.remainingRequest());
+        AddPartitionsToTxnResponseData response = (AddPartitionsToTxnResponseData)
+                parse(header(request), rejection.response().orElseThrow());
+        // What KafkaApis returns if an ACL denies the topic.
+        assertEquals(
+                Map.of(
+                        new TopicPartition("a", 0), Errors.OPERATION_NOT_ATTEMPTED,
+                        new TopicPartition("secret", 0), Errors.TOPIC_AUTHORIZATION_FAILED),
+                AddPartitionsToTxnResponse.errorsForTransaction(response.resultsByTopicV3AndBelow()));
     }
 
     private static PartialRejection denySecret(ByteBuffer request) {
