@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.EntityMapper;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Rejects the entities of a request that a policy denies, forwards the rest, and drops denied ones from the response. */
 final class AuthorizingFilter implements Filter {
+
+    private static final int FIRST_FETCH_WITH_SESSION = 7;
 
     private final EntityPolicy policy;
 
@@ -56,8 +59,21 @@ final class AuthorizingFilter implements Filter {
         return next.send(request).thenCompose(response -> {
             List<Entity> entities = response.entities();
             return verdicts(entities, false, context)
-                    .thenApply(verdicts -> verdicts.allowAll(entities) ? response : response.rename(verdicts));
+                    .thenApply(verdicts -> verdicts.allowAll(entities) ? response : hide(request, response, verdicts));
         });
+    }
+
+    /**
+     * Drops the denied entities of a response. A fetch session would go on fetching them without the client ever seeing an
+     * error, so it is reset: the client's next request names all topics again, and the denied ones are rejected.
+     */
+    private static Response hide(Request request, Response response, Verdicts verdicts) {
+        if (request.apiKey() == ApiKeys.FETCH && request.apiVersion() >= FIRST_FETCH_WITH_SESSION) {
+            return request.error(KafkaError.INVALID_FETCH_SESSION_EPOCH);
+        }
+        return request.apiKey() == ApiKeys.SHARE_FETCH
+                ? request.error(KafkaError.INVALID_SHARE_SESSION_EPOCH)
+                : response.rename(verdicts);
     }
 
     private CompletionStage<Verdicts> verdicts(List<Entity> entities, boolean isRequest, FilterContext context) {
