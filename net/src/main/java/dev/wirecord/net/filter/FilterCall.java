@@ -110,15 +110,32 @@ public final class FilterCall {
     }
 
     private Response failure(Request failed, Throwable cause) {
-        try {
-            failed.body();
-        } catch (MalformedMessageException e) {
-            // The client's fault, which needs no stack trace. Unlike the cause, this message quotes no secrets.
-            LOG.log(Level.INFO, "Closing the connection from " + connection.remoteAddress() + ": " + e.getMessage());
+        String malformation = malformation(failed, cause);
+        if (malformation != null) {
+            // The client's fault, which needs no stack trace.
+            LOG.log(Level.INFO, "Closing the connection from " + connection.remoteAddress() + ": " + malformation);
             return Response.disconnect();
         }
         LOG.log(Level.WARNING, "Failed to filter " + failed + " from " + connection.remoteAddress(), cause);
         return failed.error(KafkaError.UNKNOWN_SERVER_ERROR);
+    }
+
+    /** Describes what is malformed in a request, if anything. Unlike the cause, the text quotes no secrets. */
+    private static @Nullable String malformation(Request failed, Throwable cause) {
+        try {
+            failed.body();
+        } catch (MalformedMessageException e) {
+            return e.getMessage();
+        }
+        try {
+            if (cause instanceof MalformedMessageException) {
+                // Stricter than decoding.
+                failed.entities();
+            }
+            return null;
+        } catch (MalformedMessageException e) {
+            return "the entities of " + failed + " are malformed at byte " + e.offset();
+        }
     }
 
     /** Sends a request that has left the last filter, unless the call has ended. */

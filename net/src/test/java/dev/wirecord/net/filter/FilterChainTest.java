@@ -261,6 +261,19 @@ class FilterChainTest {
     }
 
     @Test
+    void aNameThatOnlyTheEntityWalkRejectsClosesTheConnection() throws Exception {
+        // Kafka reads invalid UTF-8 as U+FFFD.
+        ByteBuffer frame = frame(0, HEARTBEAT);
+        frame.put(StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString().indexOf('g'), (byte) 0xff);
+
+        FilterCall call = handle(frame, Filter.authorize((type, name, context) -> KafkaError.NONE));
+
+        assertTrue(await(call.response()).isDisconnect());
+        assertEquals(Outcome.FAILED, call.outcome());
+        assertEquals(List.of(), forwarded);
+    }
+
+    @Test
     void aSecondFrameCannotHideBehindTheFirst() {
         ByteBuffer two = ByteBuffer.allocate(100)
                 .put(frame(4, HEARTBEAT))
