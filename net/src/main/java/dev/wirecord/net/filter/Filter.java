@@ -29,12 +29,12 @@ public interface Filter {
 
     /** Creates a filter for one API. Requests of other APIs pass it without being decoded. */
     static <Q extends KafkaRequest<R>, R> Filter of(Class<Q> requestType, TypedFilter<Q, R> filter) {
-        return new TypedAdapter<>(requestType, filter);
+        return new TypedAdapter<>(requestType, Object.class, filter);
     }
 
     /** Creates a filter for one API whose request record does not name its response. */
     static <Q, R> Filter of(Class<Q> requestType, Class<R> responseType, TypedFilter<Q, R> filter) {
-        return new TypedAdapter<>(requestType, filter);
+        return new TypedAdapter<>(requestType, responseType, filter);
     }
 
     /**

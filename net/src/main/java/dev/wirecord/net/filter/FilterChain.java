@@ -95,7 +95,7 @@ public final class FilterChain {
     private Codecs check(CodecRegistry registry) {
         for (Filter filter : filters) {
             if (filter instanceof TypedAdapter<?, ?> typed) {
-                typed.apiKey(registry);
+                typed.check(registry);
             }
         }
         return Codecs.of(registry);

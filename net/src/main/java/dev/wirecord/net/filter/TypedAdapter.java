@@ -21,15 +21,26 @@ final class TypedAdapter<Q, R> implements Filter {
     private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
 
     private final Class<Q> type;
+    private final Class<? super R> responseType;
     private final TypedFilter<Q, R> filter;
 
-    TypedAdapter(Class<Q> type, TypedFilter<Q, R> filter) {
+    TypedAdapter(Class<Q> type, Class<? super R> responseType, TypedFilter<Q, R> filter) {
         this.type = Objects.requireNonNull(type, "requestType");
+        this.responseType = Objects.requireNonNull(responseType, "responseType");
         this.filter = Objects.requireNonNull(filter, "filter");
     }
 
+    /** Checks both records, so that a wrong one fails at start and not after a request has been forwarded. */
+    void check(CodecRegistry registry) {
+        Class<?> actual = registry.response(apiKey(registry)).recordType();
+        if (!responseType.isAssignableFrom(actual)) {
+            throw new IllegalArgumentException(
+                    "responseType must be " + actual.getName() + ", but was " + responseType.getName());
+        }
+    }
+
     /** Finds the API, and throws if the registry has another record for it: its requests would bypass the filter. */
-    int apiKey(CodecRegistry registry) {
+    private int apiKey(CodecRegistry registry) {
         MessageCodec<Q> codec = registry.codec(type);
         if (codec.type() != MessageType.REQUEST) {
             throw new IllegalArgumentException("requestType must be a request, but was " + type.getName());

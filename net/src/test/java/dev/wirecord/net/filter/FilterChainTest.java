@@ -264,7 +264,8 @@ class FilterChainTest {
     void aNameThatOnlyTheEntityWalkRejectsClosesTheConnection() throws Exception {
         // Kafka reads invalid UTF-8 as U+FFFD.
         ByteBuffer frame = frame(0, HEARTBEAT);
-        frame.put(StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString().indexOf('g'), (byte) 0xff);
+        frame.put(
+                StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString().indexOf('g'), (byte) 0xff);
 
         FilterCall call = handle(frame, Filter.authorize((type, name, context) -> KafkaError.NONE));
 
@@ -437,6 +438,14 @@ class FilterChainTest {
                         .getMessage());
         Filter unknown = Filter.of(String.class, String.class, (request, context, next) -> next.apply(request));
         assertThrows(UnknownApiException.class, () -> FilterChain.of(unknown).withRegistry(REGISTRY));
+        Filter mismatched = Filter.of(
+                HeartbeatRequest.class, ProduceResponse.class, (request, context, next) -> next.apply(request));
+        assertEquals(
+                "responseType must be dev.wirecord.kafka.HeartbeatResponse, but was dev.wirecord.kafka.ProduceResponse",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> FilterChain.of(mismatched).withRegistry(REGISTRY))
+                        .getMessage());
     }
 
     private FilterCall handle(ByteBuffer frame, Filter... filters) {
