@@ -88,18 +88,33 @@ class FilterClosingTest {
 
     @Test
     void aClientReconnectsAlthoughAFilterFailsOnTheBrokersDisconnect() throws Exception {
-        Filter reading = (request, context, next) ->
-                next.send(request).thenApply(response -> request.respond(response.body()));
+        Filter reading =
+                (request, context, next) -> next.send(request).thenApply(response -> request.respond(response.body()));
 
         assertEquals(List.of(), responsesWhenTheBrokerDisconnects(reading));
     }
 
     @Test
     void aClientReconnectsAlthoughAFilterRespondsInPlaceOfTheDisconnect() throws Exception {
-        Filter fallback = (request, context, next) -> next.send(request)
-                .thenApply(response -> request.respond(new HeartbeatResponseBuilder().build()));
+        Filter fallback = (request, context, next) ->
+                next.send(request).thenApply(response -> request.respond(new HeartbeatResponseBuilder().build()));
 
         assertEquals(List.of(1), responsesWhenTheBrokerDisconnects(fallback));
+    }
+
+    @Test
+    void aClientThatHalfClosesGetsResponsesForWhichAFilterAsksTheBroker() throws Exception {
+        kafka.on(HeartbeatRequest.class).delay(Duration.ofMillis(50));
+        Filter asking = (request, context, next) -> next.send(request)
+                .thenCompose(response ->
+                        context.send(new MetadataRequestBuilder().build(), 12).thenApply(metadata -> response));
+        try (KafkaProxy proxy =
+                        KafkaProxy.builder(kafka.address()).filter(asking).start();
+                RawClient client = new RawClient(proxy.address())) {
+            client.repeat(2, 4, HEARTBEAT).send().socket().shutdownOutput();
+
+            assertEquals(List.of(1, 2), client.readUntilClosed());
+        }
     }
 
     private List<Integer> responsesWhenTheBrokerDisconnects(Filter filter) throws Exception {

@@ -48,7 +48,7 @@ public final class Dispatcher {
         return config.filterTimeout() == null ? chain : chain.withTimeout(config.filterTimeout());
     }
 
-    Optional<FilterChain> filters() {
+    public Optional<FilterChain> filters() {
         return filters;
     }
 

@@ -192,9 +192,12 @@ final class Upstream implements RuleChain.Terminal {
         }
     }
 
-    /** Passes the client's half-close on, except over TLS: in TLS 1.2 that would discard the remaining responses. */
+    /**
+     * Passes the client's half-close on, except over TLS, where TLS 1.2 would discard the remaining responses, and with
+     * filters, which may still send requests of their own.
+     */
     void endOutput() {
-        if (!broker.usesTls()) {
+        if (!broker.usesTls() && dispatcher.filters().isEmpty()) {
             broker.transport().endOutput();
         }
     }
