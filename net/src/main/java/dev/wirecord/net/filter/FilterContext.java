@@ -36,7 +36,7 @@ public interface FilterContext extends RequestContext {
      * Resolves topic ids to the names that this filter would see. Ids that are new to the connection cost one Metadata v12
      * request through the later filters, which brokers support since Kafka 3.1.
      *
-     * @return the names by id, without the ids that the broker does not know
+     * @return the names by id, without the ids that the broker does not know or that it or a later filter hides
      */
     CompletionStage<Map<UUID, String>> topicNames(Collection<UUID> topicIds);
 }

@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionStage;
 public interface Next {
 
     /**
-     * Forwards a request, from any thread and without blocking. Requests reach the broker in the order of the calls.
+     * Forwards a request, from any thread. Requests reach the broker in the order of the calls. Only the thread that reads a
+     * connection of a proxy, server or mock can block in here, on a rule's delay or a full socket.
      *
      * @return the response; {@link Response#none()} if the request expects none, and {@link Response#disconnect()} if the
      *     connection ends first

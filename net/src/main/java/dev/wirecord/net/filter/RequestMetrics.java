@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * The measurements of one finished request of a client.
  *
- * @param apiKey the API key; -1 for a raw SASL token
- * @param apiVersion the API version; -1 for a raw SASL token
+ * @param apiKey the API key; -1 for a frame without a request header, such as a raw SASL token
+ * @param apiVersion the API version; -1 if the key is
  * @param requestBytes the size of the client's frame, with its size prefix
  * @param responseBytes the size of the frame that was written to the client, with its size prefix; 0 if there was none
  * @param latency the time from reading the request until its response was written, or until it ended without one
