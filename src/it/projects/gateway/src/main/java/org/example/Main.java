@@ -4,6 +4,7 @@ import dev.wirecord.net.filter.Filter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -17,10 +18,9 @@ public final class Main {
 
     /** Returns the filters. The first two see the names that tenants use, because the prefix comes after them. */
     static List<Filter> filters() {
-        return List.of(
-                DenyTopicFilter.of("audit"),
-                new MaskFilter("payments"),
-                new TenantFilter(TenantFilter::fromCertificate));
+        List<Filter> filters = new ArrayList<>(List.of(DenyTopicFilter.of("audit"), new MaskFilter("payments")));
+        filters.addAll(TenantFilter.of(TenantFilter::fromCertificate));
+        return filters;
     }
 
     public static void main(String[] args) throws NoSuchAlgorithmException {

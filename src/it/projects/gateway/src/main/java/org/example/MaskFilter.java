@@ -7,7 +7,6 @@ import dev.wirecord.entity.Entity;
 import dev.wirecord.net.filter.*;
 import dev.wirecord.record.Records;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,7 +62,11 @@ public final class MaskFilter implements Filter {
     }
 
     private static ByteBuffer mask(ByteBuffer value) {
-        return StandardCharsets.ISO_8859_1.encode(
-                StandardCharsets.ISO_8859_1.decode(value).toString().replaceAll("\\d", "*"));
+        ByteBuffer masked = ByteBuffer.allocate(value.remaining());
+        while (value.hasRemaining()) {
+            byte next = value.get();
+            masked.put(next >= '0' && next <= '9' ? (byte) '*' : next);
+        }
+        return masked.flip();
     }
 }

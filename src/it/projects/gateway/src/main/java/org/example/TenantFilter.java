@@ -3,9 +3,11 @@ package org.example;
 import static dev.wirecord.conversation.ApiKeys.*;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.kafka.IncrementalAlterConfigsRequest;
 import dev.wirecord.net.filter.*;
 import dev.wirecord.net.rule.RequestContext;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,8 +37,13 @@ public final class TenantFilter implements Filter {
 
     private final Function<RequestContext, String> tenantOf;
 
-    public TenantFilter(Function<RequestContext, String> tenantOf) {
+    private TenantFilter(Function<RequestContext, String> tenantOf) {
         this.tenantOf = tenantOf;
+    }
+
+    /** Returns two filters. The first resolves topic ids through the second, which hides foreign topics, so theirs are unknown. */
+    public static List<Filter> of(Function<RequestContext, String> tenantOf) {
+        return List.of(Filter.authorize((type, name, context) -> KafkaError.NONE), new TenantFilter(tenantOf));
     }
 
     /** Returns the tenant of a client whose certificate has the subject {@code CN=tenant}. */
@@ -58,12 +65,8 @@ public final class TenantFilter implements Filter {
         if (!TENANT_APIS.contains(request.apiKey()) || altersSharedConfigs(request)) {
             return context.reject(KafkaError.CLUSTER_AUTHORIZATION_FAILED);
         }
-        // After the renaming only a topic id can be foreign, and it fails as if it did not exist. Listings lose foreign
-        // names.
-        Filter ownOnly = Filter.authorize(
-                (type, name, client) -> name.startsWith(prefix) ? KafkaError.NONE : KafkaError.UNKNOWN_TOPIC_ID);
-        return ownOnly.filter(request.rename((type, name) -> prefix + name), context, next)
-                .thenApply(response -> response.rename((type, name) -> name.substring(prefix.length())));
+        EntityMapper ownOnly = (type, name) -> name.startsWith(prefix) ? name.substring(prefix.length()) : null;
+        return next.send(request.rename((type, name) -> prefix + name)).thenApply(response -> response.rename(ownOnly));
     }
 
     private static boolean altersSharedConfigs(Request request) {

@@ -19,7 +19,7 @@ final class GatewayProcess {
     public static void main(String[] ports) throws IOException {
         InetSocketAddress bootstrap = new InetSocketAddress("127.0.0.1", Integer.parseInt(ports[0]));
         InetSocketAddress broker = new InetSocketAddress("127.0.0.1", Integer.parseInt(ports[1]));
-        List<Filter> filters = List.of(new TenantFilter(client -> "load"));
+        List<Filter> filters = TenantFilter.of(client -> "load");
         try (Gateway gateway = new Gateway(bootstrap, List.of(new Gateway.Route(0, 1, broker)), null, filters)) {
             System.out.println(gateway.bootstrapServers());
             for (int read = System.in.read(); read >= 0; read = System.in.read()) {

@@ -181,8 +181,7 @@ class IsolationTest {
     void theOtherTenantsTopicIdLooksLikeAnUnknownOne(boolean tenantFilterOnly) throws Exception {
         UUID unknown = new UUID(12, 34);
         try (Gateway gateway = RealCluster.start(
-                        0,
-                        tenantFilterOnly ? List.of(new TenantFilter(TenantFilter::fromCertificate)) : Main.filters());
+                        0, tenantFilterOnly ? TenantFilter.of(TenantFilter::fromCertificate) : Main.filters());
                 KafkaConnection a = RealCluster.connect(gateway, "a");
                 KafkaConnection b = RealCluster.connect(gateway, "b")) {
             assertTrue(a.send(fetch(privateId))

@@ -13,5 +13,6 @@ import java.util.UUID;
 public record ArchiveRequest(List<Topic> topics) {
 
     @KafkaStruct
-    public record Topic(@KafkaField(entityType = EntityType.TOPIC_NAME) String name, UUID topicId) {}
+    public record Topic(
+            @KafkaField(entityType = EntityType.TOPIC_NAME) String name, UUID topicId) {}
 }

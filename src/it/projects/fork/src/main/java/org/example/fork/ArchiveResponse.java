@@ -13,5 +13,6 @@ import java.util.UUID;
 public record ArchiveResponse(List<Result> results) {
 
     @KafkaStruct
-    public record Result(@KafkaField(entityType = EntityType.TOPIC_NAME) String name, UUID topicId, KafkaError error) {}
+    public record Result(
+            @KafkaField(entityType = EntityType.TOPIC_NAME) String name, UUID topicId, KafkaError error) {}
 }
