@@ -5,6 +5,7 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.TopicNames;
 import dev.wirecord.net.internal.VersionLimits;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

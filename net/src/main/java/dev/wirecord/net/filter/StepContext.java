@@ -4,6 +4,7 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.net.internal.TopicNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

@@ -1,6 +1,7 @@
 package dev.wirecord.net.rule;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.internal.RuleInput;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -44,12 +45,11 @@ public final class Rule<Q, R> {
     private final Rules rules;
     private final Class<Q> type;
     private BiPredicate<Q, Supplier<RequestContext>> condition = (request, context) -> true;
-    private int onCall;
-    private int times;
+    private final Selection selection = new Selection();
+    private @Nullable Runnable before;
     private Duration delay = Duration.ZERO;
     private @Nullable Function<Supplier<RequestContext>, Action<Q, R>> action;
     private boolean isActive;
-    private long calls;
     private boolean isApplied;
     private @Nullable AssertionError failedAssertion;
 
@@ -72,16 +72,36 @@ public final class Rule<Q, R> {
     }
 
     private Rule<Q, R> restrict(Object userCondition, BiPredicate<Q, Supplier<RequestContext>> test) {
-        synchronized (rules) {
-            requireNew();
+        return select(() -> {
             Object lock = rules.lockFor(userCondition);
             condition = condition.and((request, context) -> {
                 synchronized (lock) {
                     return test.test(request, context);
                 }
             });
-            return this;
-        }
+        });
+    }
+
+    /**
+     * Restricts the rule to requests for a topic: by name, by id, or through their fetch session. {@link #fail} and {@link
+     * #failAfterHandling} then fail only that topic, where the response has an element for it; other actions apply to the whole
+     * request. A pattern, or a request for all topics, does not match. A {@code KafkaServer} cannot resolve ids.
+     */
+    public Rule<Q, R> forTopic(String name) {
+        requireName(name, "topic name");
+        return select(() -> selection.addTopic(name));
+    }
+
+    /** Restricts the rule to requests for a group. Without {@link #forTopic}, errors spare the request's other groups. */
+    public Rule<Q, R> forGroup(String groupId) {
+        requireName(groupId, "groupId");
+        return select(() -> selection.addGroup(groupId));
+    }
+
+    /** Restricts the rule to requests with this {@code client.id} in their header. */
+    public Rule<Q, R> forClient(String clientId) {
+        Objects.requireNonNull(clientId, "clientId");
+        return select(() -> selection.addClient(clientId));
     }
 
     /**
@@ -92,20 +112,48 @@ public final class Rule<Q, R> {
      */
     public Rule<Q, R> onCall(int call) {
         requirePositive(call);
-        synchronized (rules) {
-            requireNew();
-            onCall = call;
-            return this;
-        }
+        return select(() -> selection.onCall(call));
     }
 
     /** Applies to that many calls, beginning with the first, or with the one that {@link #onCall} names. */
     public Rule<Q, R> times(int newTimes) {
         requirePositive(newTimes);
+        return select(() -> selection.times(newTimes));
+    }
+
+    /**
+     * Applies for a period of real time, which starts with the first call, or with the one that {@link #onCall} names. With
+     * {@link #times}, the rule ends at the earlier limit.
+     *
+     * @throws IllegalArgumentException if the duration is not positive
+     */
+    public Rule<Q, R> during(Duration duration) {
+        if (duration.isNegative() || duration.isZero()) {
+            throw new IllegalArgumentException("duration must be positive, but was " + duration);
+        }
+        return select(() -> selection.during(duration));
+    }
+
+    private Rule<Q, R> select(Runnable change) {
         synchronized (rules) {
             requireNew();
-            times = newTimes;
+            change.run();
             return this;
+        }
+    }
+
+    /**
+     * Runs code on the connection's thread whenever the rule applies, before its delay and its action. The code can change the
+     * cluster just before a request, for example move a leader. Another action may follow.
+     */
+    public Rule<Q, R> runBefore(Runnable code) {
+        Objects.requireNonNull(code, "code");
+        synchronized (rules) {
+            if (before != null) {
+                throw new IllegalStateException("runBefore was already called on the rule for " + this);
+            }
+            before = code;
+            return activate();
         }
     }
 
@@ -160,7 +208,16 @@ public final class Rule<Q, R> {
 
     /** Answers the requests with an error. Where an answer cannot carry one, the connection closes. */
     public Rule<Q, R> fail(KafkaError error) {
-        return act(context -> new Action.Fail<>(error));
+        return act(context -> selection.failure(error, false));
+    }
+
+    /**
+     * Lets the request take effect, and responds with an error all the same. A broker does so with REQUEST_TIMED_OUT and
+     * NOT_ENOUGH_REPLICAS_AFTER_APPEND. If no response can carry the error, the connection closes.
+     */
+    public Rule<Q, R> failAfterHandling(KafkaError error) {
+        Objects.requireNonNull(error, "error");
+        return act(context -> selection.failure(error, true));
     }
 
     /** Breaks the connection. */
@@ -230,6 +287,12 @@ public final class Rule<Q, R> {
         }
     }
 
+    private static void requireName(String name, String parameter) {
+        if (Objects.requireNonNull(name, parameter).isEmpty()) {
+            throw new IllegalArgumentException(parameter + " must not be empty");
+        }
+    }
+
     Class<Q> type() {
         return type;
     }
@@ -238,33 +301,40 @@ public final class Rule<Q, R> {
         return isApplied;
     }
 
-    /** Counts a request of the rule's type, and says whether the rule is for it. */
-    boolean counts(Object request, Supplier<RequestContext> context) {
-        if (!watch(() -> condition.test(type.cast(request), context))) {
+    boolean needsTopics() {
+        return selection.hasTopics();
+    }
+
+    /** Counts a request of the rule's type, and returns whether the rule applies to it. */
+    boolean counts(RuleInput request, Supplier<RequestContext> context) {
+        if (!selection.matches(request, context) || !watch(() -> condition.test(type.cast(request.body()), context))) {
             return false;
         }
         synchronized (rules) {
-            calls++;
-            int first = Math.max(onCall, 1);
-            return calls >= first && calls - first < limit();
+            return selection.count();
         }
     }
 
-    private long limit() {
-        return times > 0 ? times : onCall > 0 ? 1 : Long.MAX_VALUE;
-    }
-
     Decision<Q, R> apply(Supplier<RequestContext> context) {
-        isApplied = true;
-        return new Decision<>(delay, action == null ? new Action.Pass<>() : action.apply(context));
+        Runnable code;
+        Decision<Q, R> decision;
+        synchronized (rules) {
+            isApplied = true;
+            rules.notifyAll();
+            code = before;
+            decision = new Decision<>(delay, action == null ? new Action.Pass<>() : action.apply(context));
+        }
+        return code == null
+                ? decision
+                : watch(() -> {
+                    code.run();
+                    return decision;
+                });
     }
 
     /** The rule as it was written, and how many requests it has seen. */
     @Override
     public String toString() {
-        String written = type.getSimpleName()
-                + (onCall == 0 ? "" : ", onCall(" + onCall + ")")
-                + (times == 0 ? "" : ", times(" + times + ")");
-        return written + ", which has seen " + calls + (calls == 1 ? " request" : " requests");
+        return type.getSimpleName() + selection;
     }
 }

@@ -2,6 +2,8 @@ package dev.wirecord.net.rule;
 
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.RuleInput;
+import dev.wirecord.schema.EntityType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -19,6 +21,14 @@ import java.util.stream.Collectors;
 
 /** All rules of one proxy, server or mock. Safe for use by many threads. */
 public final class Rules {
+
+    /** A request from a caller other than a mock, proxy or server. */
+    private record RecordOnly(Object body) implements RuleInput {
+        @Override
+        public Set<String> names(EntityType type) {
+            throw new IllegalStateException("forTopic and forGroup work only in the rules of a mock, proxy or server");
+        }
+    }
 
     /** The newest first. */
     private final List<Rule<?, ?>> rules = new CopyOnWriteArrayList<>();
@@ -77,12 +87,18 @@ public final class Rules {
     }
 
     private Iterator<Decision<Object, Object>> evaluate(Object request, Supplier<RequestContext> context) {
+        RuleInput input = request instanceof RuleInput given ? given : new RecordOnly(request);
+        Class<?> type = input.body().getClass();
+        if (request == input && rules.stream().anyMatch(rule -> rule.type() == type && rule.needsTopics())) {
+            // The lookup waits for the broker, which must not hold up the other connections.
+            input.names(EntityType.TOPIC_NAME);
+        }
         List<Supplier<Decision<Object, Object>>> decisions = new ArrayList<>();
-        Object lock = typeLocks.computeIfAbsent(request.getClass(), any -> new Object());
+        Object lock = typeLocks.computeIfAbsent(type, any -> new Object());
         synchronized (lock) {
             for (Rule<?, ?> rule : rules) {
                 try {
-                    if (rule.type() == request.getClass() && rule.counts(request, context)) {
+                    if (rule.type() == type && rule.counts(input, context)) {
                         decisions.add(() -> apply(rule, context));
                     }
                 } catch (RuntimeException | Error e) { // such as a failed assertion in the rule's condition
@@ -98,12 +114,15 @@ public final class Rules {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
 
-    private synchronized Decision<Object, Object> apply(Rule<?, ?> matching, Supplier<RequestContext> context) {
+    private static Decision<Object, Object> apply(Rule<?, ?> matching, Supplier<RequestContext> context) {
         @SuppressWarnings(
                 "unchecked") // the rule is for the request's class, and gets nothing but that and its response
         Rule<Object, Object> rule = (Rule<Object, Object>) matching;
-        notifyAll();
-        return rule.apply(context);
+        try {
+            return rule.apply(context);
+        } catch (RuntimeException | Error e) { // from the code of runBefore
+            return fault(e);
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.net.clients.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -39,6 +40,39 @@ class RulesTest {
     void timesAloneBeginsWithTheFirstCall() {
         rules.on(HeartbeatRequest.class).times(2).disconnect(Moment.BEFORE_HANDLING);
         assertEquals(List.of(1, 2), applied("orders", 4));
+    }
+
+    @Test
+    void aPeriodStartsWithTheSelectedCall() {
+        rules.on(HeartbeatRequest.class).onCall(2).during(Duration.ofDays(1)).disconnect(Moment.BEFORE_HANDLING);
+        assertEquals(List.of(2, 3, 4), applied("orders", 4));
+    }
+
+    @Test
+    void aPeriodEnds() throws Exception {
+        rules.on(HeartbeatRequest.class).during(Duration.ofMillis(20)).disconnect(Moment.BEFORE_HANDLING);
+
+        assertEquals(List.of(1), applied("orders", 1));
+        Await.until("the end of the period", () -> applied("orders", 1).isEmpty());
+        assertEquals(List.of(), applied("orders", 3));
+    }
+
+    @Test
+    void timesEndsAPeriodEarly() {
+        rules.on(HeartbeatRequest.class).times(2).during(Duration.ofDays(1)).disconnect(Moment.BEFORE_HANDLING);
+        assertEquals(List.of(1, 2), applied("orders", 4));
+    }
+
+    @Test
+    void invalidSelectorsAreRejected() {
+        Rule<HeartbeatRequest, ?> rule = rules.on(HeartbeatRequest.class);
+
+        assertEquals(
+                "duration must be positive, but was PT0S",
+                assertThrows(IllegalArgumentException.class, () -> rule.during(Duration.ZERO))
+                        .getMessage());
+        assertThrows(IllegalArgumentException.class, () -> rule.forTopic(""));
+        assertThrows(IllegalArgumentException.class, () -> rule.forGroup(""));
     }
 
     @Test

@@ -108,7 +108,7 @@ public final class FilterStage implements Handler {
     }
 
     /** Returns a frame in one array, which sockets and the later stages need. */
-    private static ByteBuffer join(ByteBuffer[] parts) {
+    static ByteBuffer join(ByteBuffer[] parts) {
         if (parts.length == 1 && parts[0].hasArray()) {
             return parts[0];
         }

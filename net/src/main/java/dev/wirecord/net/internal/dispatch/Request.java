@@ -20,7 +20,7 @@ public final class Request {
 
     private final long startNanos = System.nanoTime();
 
-    /** The client's request, if a filter has forwarded this one. */
+    /** The client's request, if a filter or rule has derived this one from it. */
     private final @Nullable Request origin;
 
     private volatile @Nullable RequestFrame<?> decoded;
@@ -41,15 +41,21 @@ public final class Request {
         this.origin = origin;
     }
 
-    /** Creates the request for a frame that has left the filters. Its response returns to them, so it is never streamed. */
+    /** Creates a request that a stage sends for this one. Its response returns to that stage, so it is never streamed. */
     Request derive(ByteBuffer frame) {
-        Request derived = new Request(new Conversation(exchange.client()).request(frame), session, frames, this);
+        Request derived = new Request(
+                new Conversation(exchange.client()).request(frame), session, frames, origin == null ? this : origin);
         derived.requireWholeResponse();
         return derived;
     }
 
-    /** Returns whether this request has left the filters, and its response returns to them instead of going to the client. */
-    public boolean isFromFilters() {
+    /** Derives a request with the same header and another record. */
+    Request derive(Object body) {
+        return derive(ByteBuffer.wrap(frames.encodeRequest(decode().header(), body)));
+    }
+
+    /** Returns whether the response returns to an earlier stage instead of going to the client. */
+    public boolean isDerived() {
         return origin != null;
     }
 

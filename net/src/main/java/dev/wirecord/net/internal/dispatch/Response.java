@@ -52,6 +52,11 @@ public sealed interface Response {
         return 0;
     }
 
+    /** Returns this response in place of the broker's, unless that closes the connection. */
+    default Response replace(Response original) {
+        return original instanceof Close ? original : this;
+    }
+
     /** Wraps this response in a completed stage. */
     default CompletionStage<Response> now() {
         return CompletableFuture.completedFuture(this);

@@ -16,6 +16,8 @@ import dev.wirecord.net.internal.VersionLimits;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
 public final class ResponseFactory {
@@ -86,16 +88,23 @@ public final class ResponseFactory {
 
     /** Puts an error into an existing response, or closes the connection if it has no place for one. */
     Response mark(Request request, Response response, KafkaError error) {
-        Object body;
-        if (response instanceof Response.Body record) {
-            body = record.body();
-        } else if (response instanceof Response.Frame frame) {
-            body = request.exchange().response(frames, frame.bytes()).body();
-        } else {
-            return response;
+        return body(request, response)
+                .map(body -> errors.mark(body, request.id().apiVersion(), error)
+                        .<Response>map(Response.Body::new)
+                        .orElse(error == KafkaError.NONE ? response : Response.close()))
+                .orElse(response);
+    }
+
+    /** Changes the record of a response, if it has one. */
+    Response edit(Request request, Response response, UnaryOperator<Object> change) {
+        return body(request, response).map(change).<Response>map(Response.Body::new).orElse(response);
+    }
+
+    private Optional<Object> body(Request request, Response response) {
+        if (response instanceof Response.Frame frame) {
+            return Optional.of(
+                    request.exchange().response(frames, frame.bytes()).body());
         }
-        return errors.mark(body, request.id().apiVersion(), error)
-                .<Response>map(Response.Body::new)
-                .orElse(error == KafkaError.NONE ? response : Response.close());
+        return response instanceof Response.Body record ? Optional.of(record.body()) : Optional.empty();
     }
 }

@@ -2,14 +2,17 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.entity.Entities;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.net.internal.InjectedError;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
 import dev.wirecord.net.rule.Moment;
-import dev.wirecord.net.rule.RequestContext;
+import dev.wirecord.schema.EntityType;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -30,7 +33,8 @@ public final class RuleChain implements Handler {
     private final ResponseFactory responses;
     private final Precedence precedence;
     private final Terminal terminal;
-    private final FetchErrorInjector fetchErrors = new FetchErrorInjector();
+    private final FetchErrorInjector fetchErrors;
+    private final TopicNameLookup topicNames;
 
     /** The last stage of a pipeline. */
     public interface Terminal extends Handler {
@@ -43,16 +47,20 @@ public final class RuleChain implements Handler {
         this.responses = dispatcher.responses();
         this.precedence = precedence;
         this.terminal = terminal;
+        this.fetchErrors = new FetchErrorInjector(responses);
+        this.topicNames = new TopicNameLookup(terminal, responses);
     }
 
     @Override
     public CompletionStage<Response> handle(Request request) throws IOException {
+        Optional<SessionPartitions> session = fetchErrors.track(request);
         Optional<KafkaError> owed = fetchErrors.owed(request.exchange());
-        if (owed.isPresent()) {
+        // An error must not outlive its rule, and reach the next test.
+        if (owed.isPresent() && dispatcher.hasRules(request.id())) {
             return responses.error(request, owed.get()).now();
         }
         if (request.exchange().isToken() || !dispatcher.hasRules(request.id())) {
-            return terminal.handle(request);
+            return forward(request);
         }
         RequestFrame<?> decoded;
         try {
@@ -62,35 +70,52 @@ public final class RuleChain implements Handler {
             dispatcher.countUndecoded(request, e);
             return terminal.handle(request);
         }
-        RequestContext context = request.session().context(decoded.header());
-        return apply(request, dispatcher.rules().decideWithContext(decoded.body(), context));
+        RequestEntities entities = new RequestEntities(
+                request, new Entities(dispatcher.registry()), session, ids -> topicNames.resolve(request, ids));
+        Iterator<Decision<Object, Object>> decisions;
+        try {
+            decisions = dispatcher
+                    .rules()
+                    .decideWithContext(entities, request.session().context(decoded.header()));
+        } catch (UncheckedIOException e) {
+            throw new IOException("closed while topic names were looked up", e);
+        }
+        return apply(request, entities, decisions);
     }
 
-    private CompletionStage<Response> apply(Request request, Iterator<Decision<Object, Object>> decisions)
+    private CompletionStage<Response> forward(Request request) throws IOException {
+        return terminal.handle(fetchErrors.resume(request));
+    }
+
+    private CompletionStage<Response> apply(
+            Request request, RequestEntities entities, Iterator<Decision<Object, Object>> decisions)
             throws IOException {
         if (!decisions.hasNext()) {
-            return terminal.handle(request);
+            return forward(request);
         }
         Decision<Object, Object> decision = decisions.next();
         Iterator<Decision<Object, Object>> older =
                 precedence == Precedence.FALL_THROUGH ? decisions : Collections.emptyIterator();
+        Handler next = passed -> apply(passed, entities, older);
         request.session().pause(decision.delay());
 
         Action<Object, Object> action = decision.action();
         if (action instanceof Action.Answer<Object, Object> answer) {
-            return answer(request, answer);
+            return answer.answer() instanceof InjectedError<?> injected
+                    ? inject(request, injected, entities, next, older.hasNext())
+                    : answer(request, answer);
         }
         if (action instanceof Action.Fail<Object, Object> fail) {
-            return fail(request, fail.error(), older);
+            return fail(request, fail.error(), false, next, older.hasNext());
         }
         if (action instanceof Action.Disconnect<Object, Object> disconnect) {
-            return disconnect(request, disconnect.moment(), older);
+            return disconnect(request, disconnect.moment(), next);
         }
         if (action instanceof Action.Change<Object, Object> change) {
             request.requireWholeResponse();
-            return apply(request, older).thenApply(response -> change(request, response, change));
+            return next.handle(request).thenApply(response -> change(request, response, change));
         }
-        return apply(request, older);
+        return next.handle(request);
     }
 
     private static CompletionStage<Response> answer(Request request, Action.Answer<Object, Object> action) {
@@ -101,27 +126,44 @@ public final class RuleChain implements Handler {
         }
     }
 
-    private CompletionStage<Response> fail(Request request, KafkaError error, Iterator<Decision<Object, Object>> older)
+    private CompletionStage<Response> inject(
+            Request request, InjectedError<?> injected, RequestEntities entities, Handler next, boolean hasOlderRule)
             throws IOException {
-        if (request.id().apiKey() == ApiKeys.METADATA && (terminal.serves(ApiKeys.METADATA) || older.hasNext())) {
-            // Clients ignore a Metadata response without brokers, so the error goes into the real one.
-            request.requireWholeResponse();
-            return apply(request, older).thenApply(response -> responses.mark(request, response, error));
+        Optional<CompletionStage<Response>> partial = Optional.empty();
+        if (injected.type() == EntityType.TOPIC_NAME) {
+            partial = fetchErrors.failTopics(request, injected, entities, next);
         }
-        return responses
-                .error(request, fetchErrors.first(request.decode().body(), error))
-                .now();
+        boolean sparesOthers = injected.type() == EntityType.TOPIC_NAME
+                || (!injected.names().isEmpty() && !injected.names().containsAll(entities.names(injected.type())));
+        if (partial.isEmpty() && sparesOthers) {
+            partial = new PartialFailure(dispatcher, injected, entities).apply(request, next);
+        }
+        return partial.isPresent()
+                ? partial.get()
+                : fail(request, injected.error(), injected.isAfterHandling(), next, hasOlderRule);
     }
 
-    private CompletionStage<Response> disconnect(
-            Request request, Moment moment, Iterator<Decision<Object, Object>> older) throws IOException {
+    private CompletionStage<Response> fail(
+            Request request, KafkaError error, boolean isAfterHandling, Handler next, boolean hasOlderRule)
+            throws IOException {
+        request.requireWholeResponse();
+        if (request.id().apiKey() == ApiKeys.METADATA && (terminal.serves(ApiKeys.METADATA) || hasOlderRule)) {
+            // Clients ignore a Metadata response without brokers, so the error goes into the real one.
+            return next.handle(request).thenApply(response -> responses.mark(request, response, error));
+        }
+        Response failure =
+                responses.error(request, fetchErrors.first(request.decode().body(), error));
+        return isAfterHandling ? next.handle(request).thenApply(failure::replace) : failure.now();
+    }
+
+    private CompletionStage<Response> disconnect(Request request, Moment moment, Handler next) throws IOException {
         request.markLast();
         if (moment == Moment.BEFORE_HANDLING) {
             return Response.close().now();
         }
         request.requireWholeResponse();
         boolean sendsHalf = moment == Moment.INSIDE_ANSWER && request.exchange().expectsResponse();
-        return apply(request, older).thenApply(response -> {
+        return next.handle(request).thenApply(response -> {
             if (sendsHalf && responses.encode(request, response) instanceof Response.Frame frame) {
                 return new Response.Close(
                         frame.bytes().slice().limit(frame.bytes().remaining() / 2));

@@ -169,7 +169,7 @@ final class Upstream implements RuleChain.Terminal {
         forwarded.remove(request);
         // Waiting passes the client's back pressure on to the broker, and leaves the stream to a streamed response.
         // Filters need their responses even if the client is gone, to forward its remaining acks=0 requests.
-        return !match.isOldest() || request.isFromFilters() || client.awaitSent(request);
+        return !match.isOldest() || request.isDerived() || client.awaitSent(request);
     }
 
     private Response.Streamed stream(Request request, FrameInput frames) {

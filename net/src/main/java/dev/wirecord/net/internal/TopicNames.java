@@ -1,4 +1,4 @@
-package dev.wirecord.net.filter;
+package dev.wirecord.net.internal;
 
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
@@ -16,20 +16,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Caches the names of topic ids for one filter and one connection. An entry never becomes wrong, because Kafka cannot rename a
+ * Caches the names of topic ids for one filter, or the rules, of one connection. An entry never becomes wrong, because Kafka cannot rename a
  * topic and never reuses an id. Thread-safe.
  */
-final class TopicNames {
+public final class TopicNames {
 
     /** The first version in which brokers look topics up by id. */
-    static final int METADATA_VERSION = 12;
+    public static final int METADATA_VERSION = 12;
 
     private static final int MAX_ENTRIES = 100_000;
     private static final UUID NO_ID = new UUID(0, 0);
 
     private final Map<UUID, String> names = new HashMap<>();
 
-    CompletionStage<Map<UUID, String>> resolve(
+    /** Returns the names of those ids that are cached or that the broker knows. */
+    public CompletionStage<Map<UUID, String>> resolve(
             Collection<UUID> ids, Function<MetadataRequest, CompletionStage<MetadataResponse>> broker) {
         Map<UUID, String> found = new HashMap<>();
         Set<UUID> missing = new LinkedHashSet<>();

@@ -1,0 +1,73 @@
+package dev.wirecord.net.internal.dispatch;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.kafka.MetadataResponseBuilder;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.TopicNames;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Resolves topic ids for the rules of one connection. It asks on that connection, which is authenticated, and below the rules, so
+ * that neither they nor the exchanges see the request.
+ */
+final class TopicNameLookup {
+
+    private final TopicNames names = new TopicNames();
+    private final RuleChain.Terminal broker;
+    private final ResponseFactory responses;
+
+    TopicNameLookup(RuleChain.Terminal broker, ResponseFactory responses) {
+        this.broker = broker;
+        this.responses = responses;
+    }
+
+    /**
+     * Returns the names that the broker knows, and blocks until it has responded.
+     *
+     * @throws UncheckedIOException if the connection is closed meanwhile
+     */
+    Map<UUID, String> resolve(Request origin, Collection<UUID> ids) {
+        if (!broker.serves(ApiKeys.METADATA)) {
+            return Map.of();
+        }
+        try {
+            CompletableFuture<Map<UUID, String>> resolved =
+                    names.resolve(ids, request -> send(origin, request)).toCompletableFuture();
+            origin.session().await(resolved);
+            origin.session().setBusy(true);
+            return resolved.exceptionally(any -> Map.of()).join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private CompletionStage<MetadataResponse> send(Request origin, MetadataRequest body) {
+        int version = TopicNames.METADATA_VERSION;
+        RequestHeader header = new RequestHeader(
+                ApiKeys.METADATA,
+                version,
+                origin.id().correlationId(),
+                origin.decode().header().clientId());
+        Request request = origin.derive(ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header, body)));
+        try {
+            return broker.handle(request)
+                    .thenApply(response -> responses.encode(request, response) instanceof Response.Frame frame
+                            ? (MetadataResponse) request.exchange()
+                                    .response(Catalog.FRAMES, frame.bytes())
+                                    .body()
+                            : new MetadataResponseBuilder().build());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
