@@ -1,33 +1,40 @@
 package dev.wirecord.net;
 
+import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.log.CommittedRecords;
 import dev.wirecord.net.mock.log.Slice;
+import dev.wirecord.net.mock.topic.KeyPartitioner;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Placement;
 import dev.wirecord.net.mock.topic.Topic;
 import dev.wirecord.net.mock.topic.Topics;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.record.RecordHeader;
 import dev.wirecord.record.Records;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A topic of a {@link MockBroker}, for a test that puts records into it or reads what was produced, without a client.
  *
  * <pre>{@code
- * kafka.topic("orders").add("17", "two apples");
+ * kafka.topic("orders").produce("17", "two apples");
  * List<MockRecord> produced = kafka.topic("invoices").await(1, Duration.ofSeconds(10));
  * }</pre>
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class MockTopic {
 
     private final String name;
@@ -78,31 +85,76 @@ public final class MockTopic {
         return lock.call(() -> topics.find(name).isPresent());
     }
 
-    /** Adds a record without a key to partition 0. Its value is text in UTF-8. */
-    public MockTopic add(String value) {
-        return add(
-                0,
-                new RecordBatchBuilder()
-                        .append(lock.call(clock::millis), null, bytes(value))
-                        .build());
+    /**
+     * Adds a record to the partition that the Java producer chooses for its key, or to partition 0 if the key is null. Key and
+     * value are text in UTF-8, and a null value is a tombstone.
+     *
+     * @throws IllegalArgumentException if a broker would reject the record
+     */
+    public MockTopic produce(@Nullable String key, @Nullable String value) {
+        return produce(bytes(key), bytes(value));
     }
 
-    /** Adds a record to partition 0. Key and value are text in UTF-8. */
-    public MockTopic add(String key, String value) {
+    /** Adds a record as {@link #produce(String, String)} does, with headers in UTF-8 in the order of the map. */
+    public MockTopic produce(@Nullable String key, @Nullable String value, Map<String, String> headers) {
+        List<RecordHeader> list = new ArrayList<>();
+        headers.forEach((header, text) -> list.add(RecordHeader.of(header, bytes(text))));
+        return produce(now(), bytes(key), bytes(value), list);
+    }
+
+    /** Adds a record as {@link #produce(String, String)} does, with a timestamp other than the cluster's time. */
+    public MockTopic produce(Instant timestamp, @Nullable String key, @Nullable String value) {
+        return produce(timestamp, bytes(key), bytes(value), List.of());
+    }
+
+    /** Adds a record as {@link #produce(String, String)} does, with the version-prefixed value that {@code WirecordSerializer} writes. */
+    public <T> MockTopic produce(@Nullable String key, @Nullable T value, VersionedCodec<T> codec) {
+        return produce(bytes(key), value == null ? null : codec.codec().encodeWithVersion(value, codec.version()));
+    }
+
+    /** Adds a record as {@link #produce(String, String)} does, with serialized key and value. */
+    public MockTopic produce(byte @Nullable [] key, byte @Nullable [] value) {
+        return produce(now(), key, value, List.of());
+    }
+
+    /** Adds a record as {@link #produce(String, String)} does, with all of its parts. */
+    public MockTopic produce(
+            Instant timestamp, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
+        Records batch = batch(timestamp, key, value, headers);
+        return append(batch, partitions -> key == null ? 0 : KeyPartitioner.partition(key, partitions));
+    }
+
+    /** Adds a record without a key to partition 0. Its value is text in UTF-8, or null for a tombstone. */
+    public MockTopic add(@Nullable String value) {
+        return add(0, null, value);
+    }
+
+    /** Adds a record to partition 0, whatever its key. Key and value are text in UTF-8, and a null value is a tombstone. */
+    public MockTopic add(@Nullable String key, @Nullable String value) {
         return add(0, key, value);
     }
 
-    /** Adds a record to a partition. Key and value are text in UTF-8. */
-    public MockTopic add(int partition, String key, String value) {
-        return add(
-                partition,
-                new RecordBatchBuilder()
-                        .append(lock.call(clock::millis), bytes(key), bytes(value))
-                        .build());
+    /** Adds a record to a partition. Key and value are text in UTF-8, and a null value is a tombstone. */
+    public MockTopic add(int partition, @Nullable String key, @Nullable String value) {
+        return add(partition, batch(now(), bytes(key), bytes(value), List.of()));
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+    private Instant now() {
+        return Instant.ofEpochMilli(lock.call(clock::millis));
+    }
+
+    private static Records batch(
+            Instant timestamp, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
+        if (timestamp.isBefore(Instant.EPOCH)) {
+            throw new IllegalArgumentException("timestamp must not be before 1970, but was " + timestamp);
+        }
+        return new RecordBatchBuilder()
+                .append(timestamp.toEpochMilli(), key, value, headers)
+                .build();
+    }
+
+    private static byte @Nullable [] bytes(@Nullable String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -111,9 +163,14 @@ public final class MockTopic {
      * @throws IllegalArgumentException when the topic does not have that partition, or a broker would not accept the batch
      */
     public MockTopic add(int partition, Records batch) {
+        return append(batch, partitions -> partition);
+    }
+
+    private MockTopic append(Records batch, IntUnaryOperator partitioner) {
         lock.run(() -> {
             Topic topic = topics.findOrCreate(name, placement);
-            Partition target = partition(topic, partition);
+            Partition target =
+                    partition(topic, partitioner.applyAsInt(topic.partitions().size()));
             accept(() -> target.log().append(batch, topic.settings(), clock.millis()));
             target.changed();
         });
