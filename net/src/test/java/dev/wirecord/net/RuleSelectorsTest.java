@@ -206,19 +206,19 @@ class RuleSelectorsTest {
     void codeRunsBeforeTheRequestIsHandled() throws IOException {
         broker.on(ProduceRequest.class)
                 .onCall(2)
-                .runBefore(() -> mock.topic("orders").add("between"));
+                .runBefore(request -> mock.topic("orders").add("acks=" + request.acks()));
 
         produce(13, "orders");
         produce(13, "orders");
 
         assertEquals(
-                List.of("sent", "between", "sent"),
+                List.of("sent", "acks=-1", "sent"),
                 mock.topic("orders").records().stream().map(MockRecord::value).toList());
     }
 
     @Test
     void aFailedAssertionInThatCodeFailsVerification() throws IOException {
-        broker.on(ProduceRequest.class).runBefore(() -> assertEquals(1, 2));
+        broker.on(ProduceRequest.class).runBefore(request -> assertEquals(1, 2));
 
         assertEquals(Map.of("orders", KafkaError.UNKNOWN_SERVER_ERROR), produce(13, "orders"));
         assertTrue(assertThrows(AssertionError.class, broker::verify).getCause() instanceof AssertionError);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,7 +47,7 @@ public final class Rule<Q, R> {
     private final Class<Q> type;
     private BiPredicate<Q, Supplier<RequestContext>> condition = (request, context) -> true;
     private final Selection selection = new Selection();
-    private @Nullable Runnable before;
+    private @Nullable Consumer<? super Q> before;
     private Duration delay = Duration.ZERO;
     private @Nullable Function<Supplier<RequestContext>, Action<Q, R>> action;
     private boolean isActive;
@@ -143,10 +144,10 @@ public final class Rule<Q, R> {
     }
 
     /**
-     * Runs code on the connection's thread whenever the rule applies, before its delay and its action. The code can change the
+     * Runs code with the request on the connection's thread whenever the rule applies, before its delay and its action. The code can change the
      * cluster just before a request, for example move a leader. Another action may follow.
      */
-    public Rule<Q, R> runBefore(Runnable code) {
+    public Rule<Q, R> runBefore(Consumer<? super Q> code) {
         Objects.requireNonNull(code, "code");
         synchronized (rules) {
             if (before != null) {
@@ -315,8 +316,8 @@ public final class Rule<Q, R> {
         }
     }
 
-    Decision<Q, R> apply(Supplier<RequestContext> context) {
-        Runnable code;
+    Decision<Q, R> apply(Object request, Supplier<RequestContext> context) {
+        Consumer<? super Q> code;
         Decision<Q, R> decision;
         synchronized (rules) {
             isApplied = true;
@@ -327,7 +328,7 @@ public final class Rule<Q, R> {
         return code == null
                 ? decision
                 : watch(() -> {
-                    code.run();
+                    code.accept(type.cast(request));
                     return decision;
                 });
     }

@@ -99,7 +99,7 @@ public final class Rules {
             for (Rule<?, ?> rule : rules) {
                 try {
                     if (rule.type() == type && rule.counts(input, context)) {
-                        decisions.add(() -> apply(rule, context));
+                        decisions.add(() -> apply(rule, input.body(), context));
                     }
                 } catch (RuntimeException | Error e) { // such as a failed assertion in the rule's condition
                     decisions.add(() -> fault(e));
@@ -114,12 +114,12 @@ public final class Rules {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
 
-    private static Decision<Object, Object> apply(Rule<?, ?> matching, Supplier<RequestContext> context) {
+    private static Decision<Object, Object> apply(Rule<?, ?> matching, Object request, Supplier<RequestContext> context) {
         @SuppressWarnings(
                 "unchecked") // the rule is for the request's class, and gets nothing but that and its response
         Rule<Object, Object> rule = (Rule<Object, Object>) matching;
         try {
-            return rule.apply(context);
+            return rule.apply(request, context);
         } catch (RuntimeException | Error e) { // from the code of runBefore
             return fault(e);
         }
