@@ -4,7 +4,7 @@ import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.explorer.facts.Releases;
+import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageType;
 import java.util.Arrays;
 import java.util.Iterator;

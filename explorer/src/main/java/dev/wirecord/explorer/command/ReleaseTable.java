@@ -3,8 +3,8 @@ package dev.wirecord.explorer.command;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.wirecord.explorer.facts.ReleasedApi;
-import dev.wirecord.explorer.facts.Releases;
+import dev.wirecord.net.internal.release.ReleasedApi;
+import dev.wirecord.net.internal.release.Releases;
 import java.util.List;
 import java.util.Locale;
 

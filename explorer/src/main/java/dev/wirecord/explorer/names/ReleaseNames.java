@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.names;
 
-import dev.wirecord.explorer.facts.Releases;
+import dev.wirecord.net.internal.release.Releases;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -23,9 +23,7 @@ public final class ReleaseNames {
             return names.get(names.size() - 1);
         }
         String typed = AROUND.matcher(text.strip()).replaceAll("");
-        return names.stream()
-                .filter(name -> typed.equals(name) || typed.matches("\\Q" + name + "\\E(\\.[0-9]+)+"))
-                .findFirst()
+        return Releases.find(typed)
                 .orElseThrow(() -> new UnknownNameException(
                         "there is no release " + text + " of Kafka here; there are " + String.join(", ", names)));
     }

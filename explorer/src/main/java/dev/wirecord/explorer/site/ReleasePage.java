@@ -1,7 +1,7 @@
 package dev.wirecord.explorer.site;
 
-import dev.wirecord.explorer.facts.ReleasedApi;
-import dev.wirecord.explorer.facts.Releases;
+import dev.wirecord.net.internal.release.ReleasedApi;
+import dev.wirecord.net.internal.release.Releases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

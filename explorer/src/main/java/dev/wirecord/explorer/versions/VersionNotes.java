@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.versions;
 
-import dev.wirecord.explorer.facts.Releases;
+import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,22 +1,27 @@
-package dev.wirecord.explorer.facts;
+package dev.wirecord.net.internal.release;
 
-import dev.wirecord.json.internal.FactLines;
 import dev.wirecord.schema.Versions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The versions of each API in the releases of Kafka, of which patches count as one: they rarely differ. */
 public final class Releases {
 
     private static final String INDENT = "  ";
 
-    private static final List<String> LINES = FactLines.of(Releases.class, "releases.txt");
+    private static final List<String> LINES = readLines();
 
     private static final List<String> NAMES = List.of(LINES.get(0).split(" "));
 
@@ -28,6 +33,13 @@ public final class Releases {
     /** The names of the releases, such as 3.6, the oldest first. */
     public static List<String> names() {
         return NAMES;
+    }
+
+    /** Returns the release of a version such as 3.6 or 3.6.1, or empty if it is unknown. */
+    public static Optional<String> find(String version) {
+        return NAMES.stream()
+                .filter(name -> version.matches(Pattern.quote(name) + "(\\.[0-9]+)*+"))
+                .findFirst();
     }
 
     /** The APIs that any release has, by key. */
@@ -71,6 +83,14 @@ public final class Releases {
             }
         }
         return history.values().stream().anyMatch(each -> each.versions().contains(version)) ? "unstable" : "";
+    }
+
+    private static List<String> readLines() {
+        try (InputStream in = Objects.requireNonNull(Releases.class.getResourceAsStream("releases.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

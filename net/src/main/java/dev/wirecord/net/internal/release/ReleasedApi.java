@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.facts;
+package dev.wirecord.net.internal.release;
 
 import dev.wirecord.schema.Versions;
 import java.util.List;
