@@ -9,6 +9,7 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
+import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Coordinators;
 import dev.wirecord.net.mock.admin.Quorum;
@@ -19,6 +20,7 @@ import dev.wirecord.net.mock.config.BrokerConfigs;
 import dev.wirecord.net.mock.config.ClientMetrics;
 import dev.wirecord.net.mock.config.Configs;
 import dev.wirecord.net.mock.config.Loggers;
+import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.data.Fetching;
 import dev.wirecord.net.mock.data.OffsetLookup;
 import dev.wirecord.net.mock.data.Producing;
@@ -78,14 +80,20 @@ public final class MockBroker implements ScriptedBroker {
     private final Exchanges exchanges;
 
     MockBroker(MockBrokerBuilder options) throws IOException {
+        StaticConfig config = options.staticConfig();
+        Connections connections = new Connections();
         topics = new Topics(cluster, new Storage(options.maxStoredBytes()));
-        placement = new Placement(cluster, options.partitions());
+        placement = new Placement(cluster, options.partitions(), config.intValue("default.replication.factor"));
         Transactions transactions = new Transactions(topics, clock, lock);
-        groups = new GroupCoordinator(cluster, topics, clock, transactions);
+        groups = new GroupCoordinator(cluster, topics, clock, transactions, config, connections);
         behaviours = List.of(
                 new Coordinators(cluster),
                 groups,
-                new TopicMetadata(cluster, topics, Optional.of(placement).filter(any -> options.createsOnDemand())),
+                new TopicMetadata(
+                        cluster,
+                        topics,
+                        Optional.of(placement).filter(any -> options.createsOnDemand()),
+                        options.delaysAutoCreation()),
                 new TopicPages(cluster, topics),
                 new TopicAdmin(topics, placement),
                 new Configs(List.of(
@@ -93,7 +101,7 @@ public final class MockBroker implements ScriptedBroker {
                         new BrokerConfigs(
                                 cluster,
                                 options.protocol(),
-                                options.brokerOptions(),
+                                config.values(),
                                 TopicOptions.ALL,
                                 GroupOptions.ALL,
                                 topics::inherit),
@@ -107,7 +115,7 @@ public final class MockBroker implements ScriptedBroker {
                 new ScramCredentials(),
                 new Security(),
                 new PartitionListing(topics),
-                new TransactionCoordinator(cluster, topics, transactions),
+                new TransactionCoordinator(cluster, topics, transactions, config),
                 new TransactionListing(cluster, clock, transactions),
                 new TransactionMarkers(topics, clock),
                 new Producing(cluster, topics, clock, transactions),
@@ -120,7 +128,15 @@ public final class MockBroker implements ScriptedBroker {
         rules = dispatcher.rules();
         exchanges = new Exchanges(dispatcher);
         ports = new BrokerPorts(
-                dispatcher, options.listener(), options.brokers(), options.authenticators(), apis, cluster.id(), lock);
+                dispatcher,
+                options.listener(),
+                options.brokers(),
+                options.authenticators(),
+                apis,
+                cluster.id(),
+                options.release(),
+                connections,
+                lock);
         lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
     }
 

@@ -5,16 +5,20 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
+import dev.wirecord.net.mock.topic.TopicOptions;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -35,6 +39,9 @@ public final class MockBrokerBuilder {
     private int partitions = 1;
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
+    private boolean delaysAutoCreation;
+    private ReleaseCap release = ReleaseCap.NONE;
+    private final Map<String, String> configs = new HashMap<>();
 
     private InetSocketAddress address = ListenerConfig.LOCAL.address();
     private @Nullable String advertisedHost;
@@ -57,6 +64,14 @@ public final class MockBrokerBuilder {
 
     boolean createsOnDemand() {
         return createsOnDemand;
+    }
+
+    boolean delaysAutoCreation() {
+        return delaysAutoCreation;
+    }
+
+    ReleaseCap release() {
+        return release;
     }
 
     long maxStoredBytes() {
@@ -86,9 +101,9 @@ public final class MockBrokerBuilder {
         return (users == null ? "" : "SASL_") + (tls == null ? "PLAINTEXT" : "SSL");
     }
 
-    /** What brokers of Kafka would have been started with to be like this cluster. */
-    Map<String, String> brokerOptions() {
-        return Map.of(
+    /** Returns the static configs that a Kafka broker would need to behave like this cluster. */
+    StaticConfig staticConfig() {
+        Map<String, String> values = new HashMap<>(Map.of(
                 "auto.create.topics.enable",
                 String.valueOf(createsOnDemand),
                 "default.replication.factor",
@@ -100,7 +115,13 @@ public final class MockBrokerBuilder {
                 "sasl.enabled.mechanisms",
                 users == null ? "" : String.join(",", users.mechanisms()),
                 "ssl.client.auth",
-                wantsCertificates ? "required" : "none");
+                wantsCertificates ? "required" : "none"));
+        values.putAll(configs);
+        StaticConfig config = new StaticConfig(values);
+        if (!configs.isEmpty()) {
+            config.requireConsistent(brokers);
+        }
+        return config;
     }
 
     /** How many brokers the cluster has; 1 by default. Their ids count from 1. */
@@ -118,6 +139,62 @@ public final class MockBrokerBuilder {
     /** Whether clients create topics by using them. They do by default, as with Kafka. */
     public MockBrokerBuilder autoCreateTopics(boolean enabled) {
         createsOnDemand = enabled;
+        return this;
+    }
+
+    /**
+     * Sets whether the Metadata request that auto-creates a topic gets UNKNOWN_TOPIC_OR_PARTITION for it, as from Kafka. The
+     * next request finds the topic. False by default, which saves clients a retry.
+     */
+    public MockBrokerBuilder delayAutoCreation(boolean enabled) {
+        delaysAutoCreation = enabled;
+        return this;
+    }
+
+    /**
+     * Sets a static config of all brokers by its Kafka name. DescribeConfigs reports it, and {@link MockBroker#reset} keeps it.
+     * These are supported:
+     *
+     * <ul>
+     *   <li>{@code group.initial.rebalance.delay.ms} (0 by default), {@code group.min.session.timeout.ms} and {@code
+     *       group.max.session.timeout.ms}, for classic groups
+     *   <li>{@code session.timeout.ms} and {@code heartbeat.interval.ms} (500 by default) with the prefix {@code
+     *       group.consumer.} or {@code group.share.}, and their bounds, such as {@code group.consumer.min.session.timeout.ms}
+     *   <li>{@code record.lock.duration.ms}, {@code delivery.count.limit} and {@code partition.max.record.locks} with the prefix
+     *       {@code group.share.}, and their bounds
+     *   <li>{@code transaction.max.timeout.ms}
+     *   <li>{@code num.partitions} and {@code auto.create.topics.enable}, which are the same as {@link #partitions(int)} and
+     *       {@link #autoCreateTopics}, and {@code default.replication.factor} (by default 3, or the number of brokers if that is
+     *       lower)
+     *   <li>the broker defaults of topic configs, such as {@code message.max.bytes} and {@code log.retention.ms}
+     * </ul>
+     *
+     * <p>As in Kafka, a value must be within its bounds, which {@link #start} checks.
+     *
+     * @throws IllegalArgumentException if the config is not supported, or the value is invalid
+     */
+    public MockBrokerBuilder config(String name, String value) {
+        String parsed = StaticConfig.parse(
+                Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value"), TopicOptions.ALL);
+        switch (name) {
+            case "num.partitions" -> partitions = Integer.parseInt(parsed);
+            case "auto.create.topics.enable" -> createsOnDemand = Boolean.parseBoolean(parsed);
+            default -> configs.put(name, parsed);
+        }
+        return this;
+    }
+
+    /**
+     * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1"; the latest by default. A request
+     * above the cap closes its connection, except that ApiVersions gets UNSUPPORTED_VERSION. Features that the release lacks
+     * are not announced. Custom APIs are not affected.
+     *
+     * <p>Behavior and config defaults remain those of the latest release, and versions that Kafka 4 removed remain unsupported.
+     *
+     * @throws IllegalArgumentException if the release is unknown or older than 0.11
+     */
+    public MockBrokerBuilder release(String version) {
+        release = ReleaseCap.of(Objects.requireNonNull(version, "version"));
         return this;
     }
 
@@ -259,6 +336,7 @@ public final class MockBrokerBuilder {
     /**
      * Starts the cluster.
      *
+     * @throws IllegalArgumentException if {@linkplain #config configs} contradict each other or the number of brokers
      * @throws IllegalStateException when clients need certificates, and the cluster does not speak TLS
      * @throws UncheckedIOException when nobody can listen there
      */

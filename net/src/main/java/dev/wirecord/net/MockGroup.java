@@ -7,6 +7,7 @@ import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.coordinator.GroupCoordinator;
+import dev.wirecord.net.mock.group.coordinator.SilenceCheck;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.OptionalLong;
 public final class MockGroup {
 
     private static final Caller TEST = new Caller(-1, 0, "", "");
+
+    /** Allows for a heartbeat that is late on a busy machine. */
+    private static final Duration HEARTBEAT_MARGIN = Duration.ofSeconds(2);
 
     private final String id;
     private final GroupCoordinator coordinator;
@@ -82,6 +86,41 @@ public final class MockGroup {
             throw new IllegalArgumentException(
                     "The group \"" + id + "\" has no member \"" + member + "\", but " + members() + ".");
         }
+    }
+
+    /**
+     * Removes the silent members now, as their session timeout would later. Works for classic, consumer and share groups, and
+     * for static members.
+     *
+     * <p>A member is silent if its connections to the coordinator are closed, as after a crash, or if it sends no heartbeat
+     * within the group's heartbeat interval plus 2 seconds after this call. For classic members the interval is assumed to be
+     * the clients' default of 3 seconds. A member that waits for a JoinGroup or SyncGroup response is silent only if it is
+     * disconnected.
+     *
+     * <p>Disconnected members are removed at once, even if they are about to reconnect. The call returns as soon as every other
+     * member has sent a heartbeat.
+     *
+     * @return the {@code client.id} of each removed member; empty if there is no such group
+     */
+    public List<String> expireSilentMembers() {
+        return expireSilentMembers(
+                lock.call(() -> coordinator.heartbeatInterval(id)).plus(HEARTBEAT_MARGIN));
+    }
+
+    /**
+     * Removes the silent members like {@link #expireSilentMembers()}, with another timeout for their next heartbeat.
+     *
+     * @param timeout how long a connected member has to send a heartbeat; longer than the interval of all live members
+     * @return the {@code client.id} of each removed member
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public List<String> expireSilentMembers(Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("timeout must be positive, but was " + timeout);
+        }
+        SilenceCheck check = lock.call(() -> coordinator.checkSilence(id));
+        exchanges.await(() -> lock.call(check::poll), timeout);
+        return lock.call(check::finish);
     }
 
     /** The offset that the group has committed for a partition: that of the next record; empty when there is none. */

@@ -10,6 +10,7 @@ import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
@@ -45,16 +46,18 @@ final class BrokerFallback implements Fallback {
     private final String clusterId;
     private final Apis apis;
     private final Dispatcher dispatcher;
+    private final ReleaseCap release;
     private final Map<Integer, Versions> versions = new HashMap<>();
 
     /** The APIs for which rules see other records than the built-in handlers do. */
     private final Set<Integer> replaced = new HashSet<>();
 
-    BrokerFallback(int broker, String clusterId, Apis apis, Dispatcher dispatcher) {
+    BrokerFallback(int broker, String clusterId, Apis apis, Dispatcher dispatcher, ReleaseCap release) {
         this.broker = broker;
         this.clusterId = clusterId;
         this.apis = apis;
         this.dispatcher = dispatcher;
+        this.release = release;
         for (Class<?> type : apis.types()) {
             int apiKey = Catalog.REGISTRY.codec(type).apiKey();
             versions.put(apiKey, stable(dispatcher.registry().request(apiKey).schema()));
@@ -77,7 +80,7 @@ final class BrokerFallback implements Fallback {
 
     @Override
     public Map<String, Integer> features() {
-        return FEATURES;
+        return release.isAtLeast("4.0") ? FEATURES : Map.of();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.cluster;
 
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
@@ -10,6 +11,8 @@ import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.ClusterLock;
+import dev.wirecord.net.mock.Connection;
+import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,23 +37,37 @@ public final class BrokerPorts {
             Supplier<ServerAuthenticator> authenticators,
             Apis apis,
             String clusterId,
+            ReleaseCap release,
+            Connections connections,
             ClusterLock lock)
             throws IOException {
         this.dispatcher = dispatcher;
         try {
             while (ports.size() < brokers) {
                 int id = ports.size() + 1;
-                Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher);
+                Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher, release);
                 OfferedVersions offered =
-                        new OfferedVersions(dispatcher, authenticators.get().apis(), fallback);
+                        new OfferedVersions(dispatcher, authenticators.get().apis(), fallback, release);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),
                         client -> {
                             ClientSocket socket =
                                     new ClientSocket(client, OptionalInt.of(id), listener.limits(), dispatcher);
-                            socket.serve(new ServerConnection(
-                                    socket.session(), dispatcher, offered, authenticators.get(), fallback));
+                            Connection connection =
+                                    new Connection(id, client.peer().toString());
+                            // Not only after serve returns, which first waits for pending responses.
+                            Runnable disconnect = () -> lock.run(() -> connections.close(connection));
+                            lock.run(() -> connections.open(connection));
+                            try {
+                                client.onClose(disconnect);
+                                socket.serve(
+                                        new ServerConnection(
+                                                socket.session(), dispatcher, offered, authenticators.get(), fallback),
+                                        disconnect);
+                            } finally {
+                                disconnect.run();
+                            }
                         },
                         dispatcher.threads(),
                         lock));

@@ -59,6 +59,11 @@ public final class Releases {
                 .toList();
     }
 
+    /** Returns the key of one of the {@link #apis()}. */
+    static int apiKey(String name) {
+        return Objects.requireNonNull(APIS.get(name)).firstEntry().getValue().apiKey();
+    }
+
     /** An API in a release; empty when the release lacks it. */
     public static Optional<ReleasedApi> api(String name, String release) {
         return Optional.ofNullable(APIS.get(name))

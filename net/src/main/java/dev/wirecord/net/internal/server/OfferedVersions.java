@@ -13,6 +13,7 @@ import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Map;
@@ -28,26 +29,41 @@ public final class OfferedVersions {
     private final Map<Integer, Versions> fallbackVersions;
     private final Fallback fallback;
     private final Map<Integer, Versions> restrictions;
+    private final ReleaseCap cap;
 
-    /** Creates an offer without restrictions. */
-    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback) {
-        this(dispatcher, builtIn, fallback, Map.of());
+    /**
+     * Creates the offer of one broker of a mock.
+     *
+     * @param builtIn the keys of the APIs that are advertised without a rule
+     */
+    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback, ReleaseCap cap) {
+        this(dispatcher, builtIn, fallback, Map.of(), cap);
     }
 
     /**
-     * Creates the offer of a server or of one broker of a mock.
+     * Creates the offer of a server.
      *
      * @param builtIn the keys of the APIs that are advertised without a rule
      * @param restrictions the only versions to offer of some APIs, by API key
      */
     public OfferedVersions(
             Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback, Map<Integer, Versions> restrictions) {
+        this(dispatcher, builtIn, fallback, restrictions, ReleaseCap.NONE);
+    }
+
+    private OfferedVersions(
+            Dispatcher dispatcher,
+            Set<Integer> builtIn,
+            Fallback fallback,
+            Map<Integer, Versions> restrictions,
+            ReleaseCap cap) {
         this.registry = dispatcher.registry();
         this.dispatcher = dispatcher;
         this.builtIn = builtIn;
         this.fallbackVersions = fallback.versions();
         this.fallback = fallback;
         this.restrictions = restrictions;
+        this.cap = cap;
     }
 
     /** Returns whether the API and version of a request are supported. */
@@ -80,7 +96,8 @@ public final class OfferedVersions {
     }
 
     private boolean isExcluded(RequestId id) {
-        return !restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion());
+        return !restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion())
+                || !cap.allowed(id.apiKey()).contains(id.apiVersion());
     }
 
     private static boolean isBuiltIn(RequestId id) {
@@ -97,7 +114,9 @@ public final class OfferedVersions {
             // kafka-clients sends SaslAuthenticate whenever it is advertised, even where v0 requires raw tokens.
             served.remove(ApiKeys.SASL_AUTHENTICATE);
         }
+        served.replaceAll((apiKey, versions) -> versions.intersect(cap.allowed(apiKey)));
         return served.entrySet().stream()
+                .filter(api -> !api.getValue().isNone())
                 .map(api -> offer(api.getKey(), api.getValue()))
                 .toList();
     }

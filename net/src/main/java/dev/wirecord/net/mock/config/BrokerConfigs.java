@@ -22,14 +22,12 @@ public final class BrokerConfigs implements Configured {
     /** The name of all brokers together. */
     private static final String ALL = "";
 
-    private static final byte FROM_FILE = 4;
-
     private final Cluster cluster;
     private final String protocol;
     private final Map<String, String> common;
     private final Map<String, Option> topicDefaults;
     private final Map<String, Option> groupDefaults;
-    private final Consumer<Map<String, String>> topics;
+    private final Consumer<BrokerDefaults> topics;
     private final Options options;
     private final Map<String, Map<String, String>> changed = new HashMap<>();
 
@@ -46,7 +44,7 @@ public final class BrokerConfigs implements Configured {
             Map<String, String> common,
             Options ofTopics,
             Options ofGroups,
-            Consumer<Map<String, String>> topics) {
+            Consumer<BrokerDefaults> topics) {
         this.cluster = cluster;
         this.protocol = protocol;
         this.common = Map.copyOf(common);
@@ -56,6 +54,11 @@ public final class BrokerConfigs implements Configured {
         List<Option> defaults = new ArrayList<>(topicDefaults.values());
         defaults.addAll(groupDefaults.values());
         this.options = BrokerOptions.with(defaults);
+        updateTopics();
+    }
+
+    private void updateTopics() {
+        topics.accept(new BrokerDefaults(changed.getOrDefault(ALL, Map.of()), common));
     }
 
     /** Options by the names that brokers have for their defaults. */
@@ -102,7 +105,7 @@ public final class BrokerConfigs implements Configured {
         }
         if (!isTrial) {
             changed.put(name, Map.copyOf(values));
-            topics.accept(changed.getOrDefault(ALL, Map.of()));
+            updateTopics();
         }
     }
 
@@ -153,7 +156,7 @@ public final class BrokerConfigs implements Configured {
         List<Setting.Origin> origins = new ArrayList<>();
         add(origins, option, own, ResourceType.BROKER.source());
         add(origins, option, ofAll, Setting.FROM_ALL_BROKERS);
-        add(origins, option, started, FROM_FILE);
+        add(origins, option, started, Setting.STATIC_BROKER_CONFIG);
         if (option.defaultValue() != null) {
             origins.add(new Setting.Origin(option.name(), option.defaultValue(), Setting.DEFAULT));
         }
@@ -172,6 +175,6 @@ public final class BrokerConfigs implements Configured {
     @Override
     public void reset() {
         changed.clear();
-        topics.accept(Map.of());
+        updateTopics();
     }
 }

@@ -38,38 +38,68 @@ final class BrokerOptions {
     private static final List<Option> FIXED = List.of(
             words("advertised.listeners", null, OptionType.LIST, null),
             words("authorizer.class.name", null, OptionType.STRING, ""),
-            words("auto.create.topics.enable", null, OptionType.BOOLEAN, "true"),
             number("broker.id", null, OptionType.INT, "-1", -1),
             words("broker.rack", null, OptionType.STRING, null),
-            number("default.replication.factor", null, OptionType.INT, "1", 1),
             words("delete.topic.enable", null, OptionType.BOOLEAN, "true"),
             number("fetch.max.bytes", null, OptionType.INT, "57671680", 1024),
             words("group.consumer.assignors", null, OptionType.LIST, "uniform,range"),
             words("group.coordinator.rebalance.protocols", null, OptionType.LIST, "classic,consumer"),
-            number("group.initial.rebalance.delay.ms", null, OptionType.INT, "0", 0),
-            number("group.max.session.timeout.ms", null, OptionType.INT, "1800000", 0),
-            number("group.min.session.timeout.ms", null, OptionType.INT, "6000", 0),
             words("group.share.assignors", null, OptionType.LIST, "simple"),
             words("listeners", null, OptionType.LIST, null),
             words("log.cleaner.enable", null, OptionType.BOOLEAN, "false"),
             words("log.dirs", null, OptionType.LIST, null),
             number("log.retention.hours", null, OptionType.INT, "168", -1),
             number("node.id", null, OptionType.INT, "-1", 0),
-            number("num.partitions", null, OptionType.INT, "1", 1),
             number("offset.metadata.max.bytes", null, OptionType.INT, "4096", 0),
             words("process.roles", null, OptionType.LIST, "broker,controller"),
             words("sasl.enabled.mechanisms", null, OptionType.LIST, ""),
             number("socket.request.max.bytes", null, OptionType.INT, "104857600", 1),
-            words("ssl.client.auth", null, OptionType.STRING, "none"),
-            number("transaction.max.timeout.ms", null, OptionType.INT, "900000", 1));
+            words("ssl.client.auth", null, OptionType.STRING, "none"));
+
+    /** The static configs that a test can set, besides the defaults of topic configs. Ranges are those of Kafka 4.4. */
+    static final Options CONFIGURABLE = new Options(List.of(
+            words("auto.create.topics.enable", null, OptionType.BOOLEAN, "true"),
+            integer("default.replication.factor", "1", 1),
+            integer("group.consumer.heartbeat.interval.ms", "5000", 1),
+            integer("group.consumer.max.heartbeat.interval.ms", "15000", 1),
+            integer("group.consumer.max.session.timeout.ms", "60000", 1),
+            integer("group.consumer.min.heartbeat.interval.ms", "5000", 1),
+            integer("group.consumer.min.session.timeout.ms", "45000", 1),
+            integer("group.consumer.session.timeout.ms", "45000", 1),
+            integer("group.initial.rebalance.delay.ms", "0", 0),
+            integer("group.max.session.timeout.ms", "1800000", 0),
+            integer("group.min.session.timeout.ms", "6000", 0),
+            integer("group.share.delivery.count.limit", "5", 2).atMost(10),
+            integer("group.share.heartbeat.interval.ms", "5000", 1),
+            integer("group.share.max.delivery.count.limit", "10", 5).atMost(25),
+            integer("group.share.max.heartbeat.interval.ms", "15000", 1),
+            integer("group.share.max.partition.max.record.locks", "4000", 2000).atMost(10_000),
+            integer("group.share.max.record.lock.duration.ms", "60000", 30_000).atMost(3_600_000),
+            integer("group.share.max.session.timeout.ms", "60000", 1),
+            integer("group.share.min.delivery.count.limit", "2", 2).atMost(5),
+            integer("group.share.min.heartbeat.interval.ms", "5000", 1),
+            integer("group.share.min.partition.max.record.locks", "100", 100).atMost(2000),
+            integer("group.share.min.record.lock.duration.ms", "15000", 1000).atMost(30_000),
+            integer("group.share.min.session.timeout.ms", "45000", 1),
+            integer("group.share.partition.max.record.locks", "2000", 100).atMost(10_000),
+            integer("group.share.record.lock.duration.ms", "30000", 1000).atMost(3_600_000),
+            integer("group.share.session.timeout.ms", "45000", 1),
+            integer("num.partitions", "1", 1),
+            integer("transaction.max.timeout.ms", "900000", 1)));
 
     private BrokerOptions() {}
+
+    private static Option integer(String name, String defaultValue, int min) {
+        return number(name, null, OptionType.INT, defaultValue, min);
+    }
 
     /** Those of brokers themselves, and their defaults for topics and groups. */
     static Options with(Collection<Option> defaults) {
         List<Option> all = new ArrayList<>(TUNING);
         all.addAll(FIXED);
         defaults.forEach(option -> all.add(option.ofBroker()));
+        // Last, because a group default has a narrower range as a broker config than as a group config.
+        all.addAll(CONFIGURABLE.all());
         return new Options(all);
     }
 

@@ -34,8 +34,8 @@ public interface Configured {
     void configure(String name, Map<String, String> values, boolean isTrial, Caller caller);
 
     /** What they get from all brokers where they have no value of their own, by the names that brokers have for it. */
-    default Map<String, String> inherited() {
-        return Map.of();
+    default BrokerDefaults inherited() {
+        return BrokerDefaults.NONE;
     }
 
     /** Forgets what was set for those that are always there. */

@@ -7,6 +7,7 @@ import dev.wirecord.net.mock.Refusal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,15 +59,31 @@ public record Option(
      * @throws Refusal when the option cannot have it
      */
     void require(String value) {
-        boolean isValid = switch (type) {
+        if (!accepts(value)) {
+            throw new Refusal(KafkaError.INVALID_CONFIG, name + " cannot be \"" + value + "\".");
+        }
+    }
+
+    /** Returns whether a value is valid. */
+    boolean accepts(String value) {
+        return switch (type) {
             case BOOLEAN -> value.equals("true") || value.equals("false");
             case STRING -> allowed.isEmpty() || allowed.contains(value);
             case LIST -> allowed.isEmpty() || allowed.containsAll(elements(value));
             case INT, LONG, DOUBLE -> isNumber(value);
         };
-        if (!isValid) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, name + " cannot be \"" + value + "\".");
-        }
+    }
+
+    /** Describes the valid values, for an error message. */
+    String expected() {
+        return switch (type) {
+            case BOOLEAN -> "true or false";
+            case STRING -> "one of " + new TreeSet<>(allowed);
+            case LIST -> "a list of " + new TreeSet<>(allowed);
+            case INT -> "an integer from " + (int) smallest + " to " + (int) largest;
+            case LONG -> "an integer from " + (long) smallest + " to " + (long) largest;
+            case DOUBLE -> "a number of at least " + smallest;
+        };
     }
 
     private boolean isNumber(String value) {

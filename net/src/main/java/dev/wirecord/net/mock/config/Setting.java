@@ -30,14 +30,16 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
     /** What DescribeConfigs has for values that were set for all brokers. */
     static final byte FROM_ALL_BROKERS = 3;
 
+    /** The source of values that the brokers were started with. */
+    static final byte STATIC_BROKER_CONFIG = 4;
+
     /**
      * What something has for an option.
      *
      * @param own the values that were set for it
      * @param ofBrokers the values that were set for all brokers, by their names for them
      */
-    public static Setting of(
-            ResourceType owner, Option option, Map<String, String> own, Map<String, String> ofBrokers) {
+    public static Setting of(ResourceType owner, Option option, Map<String, String> own, BrokerDefaults ofBrokers) {
         List<Origin> origins = new ArrayList<>();
         String value = own.get(option.name());
         if (value != null) {
@@ -45,9 +47,13 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
         }
         String brokerName = option.brokerName();
         if (brokerName != null) {
-            String inherited = ofBrokers.get(brokerName);
+            String inherited = ofBrokers.dynamic().get(brokerName);
             if (inherited != null) {
                 origins.add(new Origin(brokerName, inherited, FROM_ALL_BROKERS));
+            }
+            String atStart = ofBrokers.atStart().get(brokerName);
+            if (atStart != null) {
+                origins.add(new Origin(brokerName, atStart, STATIC_BROKER_CONFIG));
             }
             if (!BrokerOptions.WITHOUT_DEFAULT.contains(brokerName)) {
                 origins.add(new Origin(brokerName, option.defaultValue(), DEFAULT));

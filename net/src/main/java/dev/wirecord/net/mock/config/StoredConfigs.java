@@ -14,6 +14,7 @@ public final class StoredConfigs implements Configured {
 
     private final ResourceType type;
     private final Options options;
+    private final BrokerDefaults inherited;
     private final Consumer<Map<String, String>> check;
     private final Map<String, Map<String, String>> byName = new TreeMap<>();
 
@@ -23,6 +24,13 @@ public final class StoredConfigs implements Configured {
      * @param check refuses values that do not go together
      */
     public StoredConfigs(ResourceType type, Options options, Consumer<Map<String, String>> check) {
+        this(type, options, check, BrokerDefaults.NONE);
+    }
+
+    /** Creates an empty store for resources that inherit defaults from the brokers. */
+    public StoredConfigs(
+            ResourceType type, Options options, Consumer<Map<String, String>> check, BrokerDefaults inherited) {
+        this.inherited = inherited;
         this.type = type;
         this.options = options;
         this.check = check;
@@ -36,6 +44,11 @@ public final class StoredConfigs implements Configured {
     @Override
     public Options options() {
         return options;
+    }
+
+    @Override
+    public BrokerDefaults inherited() {
+        return inherited;
     }
 
     @Override

@@ -18,11 +18,13 @@ public final class Placement {
 
     private final Cluster cluster;
     private final int partitions;
+    private final int replicationFactor;
 
-    /** Places partitions in a cluster, that many where a topic's creator does not say. */
-    public Placement(Cluster cluster, int partitions) {
+    /** Creates a placement with the brokers' num.partitions and default.replication.factor. */
+    public Placement(Cluster cluster, int partitions, int replicationFactor) {
         this.cluster = cluster;
         this.partitions = partitions;
+        this.replicationFactor = replicationFactor;
     }
 
     /** How many replicas a partition has in a cluster of that many brokers, when nobody says. */
@@ -59,8 +61,7 @@ public final class Placement {
                     KafkaError.INVALID_REPLICATION_FACTOR,
                     "The cluster has " + brokers + " brokers, so there cannot be " + replicas + " replicas.");
         }
-        return spread(
-                0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? usualReplicas(brokers) : replicas);
+        return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }
 
     /** The brokers for partitions from a number on, so that leaders are evenly spread. */

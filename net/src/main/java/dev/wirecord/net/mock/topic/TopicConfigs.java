@@ -3,6 +3,7 @@ package dev.wirecord.net.mock.topic;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.config.BrokerDefaults;
 import dev.wirecord.net.mock.config.Configured;
 import dev.wirecord.net.mock.config.Options;
 import dev.wirecord.net.mock.config.ResourceType;
@@ -48,7 +49,7 @@ public final class TopicConfigs implements Configured {
     }
 
     @Override
-    public Map<String, String> inherited() {
+    public BrokerDefaults inherited() {
         return topics.ofBrokers();
     }
 

@@ -36,16 +36,19 @@ public final class TopicMetadata implements Behaviour {
     private final Cluster cluster;
     private final Topics topics;
     private final Optional<Placement> newTopics;
+    private final boolean delaysAutoCreation;
 
     /**
      * Describes the topics of a cluster.
      *
      * @param newTopics where topics go that clients create by asking for them; empty when they may not
+     * @param delaysAutoCreation whether the response that creates a topic reports it as unknown
      */
-    public TopicMetadata(Cluster cluster, Topics topics, Optional<Placement> newTopics) {
+    public TopicMetadata(Cluster cluster, Topics topics, Optional<Placement> newTopics, boolean delaysAutoCreation) {
         this.cluster = cluster;
         this.topics = topics;
         this.newTopics = newTopics;
+        this.delaysAutoCreation = delaysAutoCreation;
     }
 
     @Override
@@ -72,11 +75,17 @@ public final class TopicMetadata implements Behaviour {
         Stream<MetadataResponseTopic> found = wantsAll
                 ? topics.all().stream().map(topic -> describe(topic, request))
                 : request.topics().stream().map(topic -> describe(topic, request, caller));
+        List<MetadataResponseTopic> described = found.toList();
+        if (delaysAutoCreation && request.allowAutoTopicCreation()) {
+            described.stream()
+                    .filter(topic -> topic.errorCode() == KafkaError.UNKNOWN_TOPIC_OR_PARTITION.code())
+                    .forEach(topic -> newTopics.ifPresent(placement -> topics.findOrCreate(topic.name(), placement)));
+        }
         return new MetadataResponseBuilder()
                 .clusterId(cluster.id())
                 .controllerId(controller())
                 .brokers(cluster.running().stream().map(TopicMetadata::broker).toList())
-                .topics(found.toList())
+                .topics(described)
                 .clusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_ASKED)
                 .build();
@@ -109,7 +118,7 @@ public final class TopicMetadata implements Behaviour {
                             .topicId(asked.topicId())
                             .build());
         }
-        return find(asked.name(), request.allowAutoTopicCreation())
+        return find(asked.name(), request.allowAutoTopicCreation() && !delaysAutoCreation)
                 .map(topic -> describe(topic, request))
                 .orElseGet(() -> new MetadataResponse_MetadataResponseTopicBuilder()
                         .errorCode(missing(asked.name()).code())

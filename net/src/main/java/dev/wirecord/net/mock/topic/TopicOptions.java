@@ -4,6 +4,7 @@ import static dev.wirecord.net.mock.config.Option.number;
 import static dev.wirecord.net.mock.config.Option.words;
 
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.config.BrokerDefaults;
 import dev.wirecord.net.mock.config.Option;
 import dev.wirecord.net.mock.config.OptionType;
 import dev.wirecord.net.mock.config.Options;
@@ -91,7 +92,7 @@ public final class TopicOptions {
     private TopicOptions() {}
 
     /** The values that topics get from their brokers, which call them by other names. */
-    static Map<String, String> inherited(Map<String, String> ofBrokers) {
+    static Map<String, String> inherited(BrokerDefaults ofBrokers) {
         Map<String, String> inherited = new HashMap<>();
         for (Option option : ALL.all()) {
             String value = option.brokerName() == null ? null : ofBrokers.get(option.brokerName());

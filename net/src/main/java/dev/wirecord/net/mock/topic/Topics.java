@@ -3,6 +3,7 @@ package dev.wirecord.net.mock.topic;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.config.BrokerDefaults;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Storage;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class Topics {
     private final Storage storage;
     private final Map<String, Topic> byName = new TreeMap<>();
     private final Map<UUID, Topic> byId = new HashMap<>();
-    private Map<String, String> ofBrokers = Map.of();
+    private BrokerDefaults ofBrokers = BrokerDefaults.NONE;
     private final List<Runnable> listeners = new ArrayList<>();
 
     /** No topics yet. */
@@ -46,13 +47,13 @@ public final class Topics {
     }
 
     /** What is set for all brokers, by the names that brokers have for it. */
-    Map<String, String> ofBrokers() {
+    BrokerDefaults ofBrokers() {
         return ofBrokers;
     }
 
     /** Gives all topics what is set for all brokers, where they have no value of their own. */
-    public void inherit(Map<String, String> newOfBrokers) {
-        ofBrokers = Map.copyOf(newOfBrokers);
+    public void inherit(BrokerDefaults newOfBrokers) {
+        ofBrokers = newOfBrokers;
         Map<String, String> inherited = TopicOptions.inherited(ofBrokers);
         byName.values().forEach(topic -> topic.inherit(inherited));
     }

@@ -26,14 +26,12 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 
 /** Gives idempotent producers their ids, and begins and ends transactions. */
 public final class TransactionCoordinator implements Behaviour {
-
-    /** What brokers have as transaction.max.timeout.ms. */
-    private static final int LONGEST_MS = 900_000;
 
     private static final int FIRST_THAT_BUMPS_EPOCHS = 5;
     private static final int FIRST_WITH_MANY = 4;
@@ -41,9 +39,11 @@ public final class TransactionCoordinator implements Behaviour {
     private final Cluster cluster;
     private final Topics topics;
     private final Transactions transactions;
+    private final int maxTimeoutMs;
 
     /** Coordinates the transactions of a cluster. */
-    public TransactionCoordinator(Cluster cluster, Topics topics, Transactions transactions) {
+    public TransactionCoordinator(Cluster cluster, Topics topics, Transactions transactions, StaticConfig config) {
+        this.maxTimeoutMs = config.intValue("transaction.max.timeout.ms");
         this.cluster = cluster;
         this.topics = topics;
         this.transactions = transactions;
@@ -87,8 +87,8 @@ public final class TransactionCoordinator implements Behaviour {
                 : new InitProducerIdResponseBuilder().errorCode(error.code()).build();
     }
 
-    private static KafkaError checkOptions(InitProducerIdRequest request) {
-        if (request.transactionTimeoutMs() <= 0 || request.transactionTimeoutMs() > LONGEST_MS) {
+    private KafkaError checkOptions(InitProducerIdRequest request) {
+        if (request.transactionTimeoutMs() <= 0 || request.transactionTimeoutMs() > maxTimeoutMs) {
             return KafkaError.INVALID_TRANSACTION_TIMEOUT;
         }
         if (request.enable2Pc()) {

@@ -198,6 +198,13 @@ public final class ClassicGroup implements Group {
         }
     }
 
+    /** Returns whether a member is waiting for a JoinGroup or SyncGroup response. */
+    public boolean awaitsResponse(String memberId) {
+        return roster.find(memberId)
+                .filter(member -> member.isJoining() || member.isSyncing())
+                .isPresent();
+    }
+
     @Override
     public void heard(String memberId) {
         roster.find(memberId)

@@ -9,9 +9,4 @@ import java.time.Duration;
  * @param shortestSession the least session time-out that clients may have
  * @param longestSession the greatest session time-out that clients may have
  */
-public record ClassicSettings(Duration initialDelay, Duration shortestSession, Duration longestSession) {
-
-    /** What brokers have, but new groups do not wait: tests know their members. */
-    public static final ClassicSettings DEFAULT =
-            new ClassicSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30));
-}
+public record ClassicSettings(Duration initialDelay, Duration shortestSession, Duration longestSession) {}

@@ -8,7 +8,7 @@ import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
 
 /** Gives a request access to the groups if it was sent to their coordinator. */
-record Access(Cluster cluster, Groups groups, Expulsions expulsions) {
+record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats heartbeats) {
 
     /** Whether a broker is the one to ask about a group: NONE, or the error that sends the client to the right one. */
     KafkaError check(Caller caller, String groupId) {

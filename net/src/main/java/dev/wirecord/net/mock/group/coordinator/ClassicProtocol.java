@@ -54,6 +54,7 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, Caller caller) {
+        access.heartbeats().add(request.groupId(), request.memberId(), caller);
         return access.expulsions().join(request.groupId(), caller, () -> answerJoin(request, caller));
     }
 
@@ -115,6 +116,7 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, Caller caller) {
+        access.heartbeats().add(request.groupId(), request.memberId(), caller);
         Groups groups = access.requireNamed(caller, request.groupId());
         return findMixed(groups, request.groupId())
                 .<CompletionStage<SyncGroupResponse>>map(
@@ -124,6 +126,7 @@ final class ClassicProtocol implements Handlers {
     }
 
     private HeartbeatResponse heartbeat(HeartbeatRequest request, Caller caller) {
+        access.heartbeats().add(request.groupId(), request.memberId(), caller);
         Groups groups = access.requireNamed(caller, request.groupId());
         findMixed(groups, request.groupId())
                 .ifPresentOrElse(

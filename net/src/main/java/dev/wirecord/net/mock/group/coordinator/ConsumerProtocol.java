@@ -40,6 +40,7 @@ final class ConsumerProtocol implements Handlers {
 
     private CompletionStage<ConsumerGroupHeartbeatResponse> heartbeat(
             ConsumerGroupHeartbeatRequest request, Caller caller) {
+        access.heartbeats().add(request.groupId(), request.memberId(), caller);
         Supplier<CompletionStage<ConsumerGroupHeartbeatResponse>> answer =
                 () -> CompletableFuture.completedFuture(answer(request, caller));
         if (request.memberEpoch() != 0) {

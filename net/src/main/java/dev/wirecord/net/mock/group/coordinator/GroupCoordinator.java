@@ -4,18 +4,23 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.OffsetTransactions;
 import dev.wirecord.net.mock.config.Configured;
+import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.ClassicSettings;
+import dev.wirecord.net.mock.group.consumer.ConsumerGroup;
+import dev.wirecord.net.mock.group.consumer.ConsumerMemberView;
 import dev.wirecord.net.mock.group.share.ShareGroup;
 import dev.wirecord.net.mock.group.share.ShareSessions;
 import dev.wirecord.net.mock.group.share.SharedRecord;
 import dev.wirecord.net.mock.topic.Topics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,20 +28,32 @@ import java.util.Optional;
 /** Coordinates the groups of a cluster, by all protocols, and keeps their offsets. */
 public final class GroupCoordinator implements Behaviour {
 
+    /** The default heartbeat.interval.ms of kafka-clients and librdkafka. */
+    private static final Duration CLASSIC_HEARTBEAT_INTERVAL = Duration.ofSeconds(3);
+
     private final Topics topics;
     private final Groups groups;
-    private final GroupSettings settings = new GroupSettings();
+    private final GroupSettings settings;
+    private final Heartbeats heartbeats;
     private final Expulsions expulsions;
     private final ShareSessions shareSessions = new ShareSessions();
     private final List<Handlers> handlers;
 
     /** Coordinates groups that read the topics of a cluster. */
-    public GroupCoordinator(Cluster cluster, Topics topics, Clock clock, OffsetTransactions transactions) {
+    public GroupCoordinator(
+            Cluster cluster,
+            Topics topics,
+            Clock clock,
+            OffsetTransactions transactions,
+            StaticConfig config,
+            Connections connections) {
         this.topics = topics;
         groups = new Groups(clock);
+        settings = new GroupSettings(config);
+        heartbeats = new Heartbeats(connections);
         expulsions = new Expulsions(groups);
-        Access access = new Access(cluster, groups, expulsions);
-        ClassicSettings classic = ClassicSettings.DEFAULT;
+        Access access = new Access(cluster, groups, expulsions, heartbeats);
+        ClassicSettings classic = settings.classic();
         OffsetStore store = new OffsetStore(topics, () -> new ClassicGroup(groups, classic));
         ReadableTopics readable = new ReadableTopics(topics);
         ShareAccess shares = new ShareAccess(groups, shareSessions, settings, readable);
@@ -103,6 +120,27 @@ public final class GroupCoordinator implements Behaviour {
         return expelled.size();
     }
 
+    /** Begins to look for silent members among the current members of a group. */
+    public SilenceCheck checkSilence(String groupId) {
+        return new SilenceCheck(groupId, groups, heartbeats);
+    }
+
+    /** Returns the longest heartbeat interval in a group. Classic members do not send theirs, so the default is assumed. */
+    public Duration heartbeatInterval(String groupId) {
+        Group group = groups.find(groupId).orElse(null);
+        if (group instanceof ShareGroup share) {
+            return share.settings().members().heartbeat();
+        }
+        if (group instanceof ConsumerGroup consumer) {
+            Duration interval = settings.consumer(groupId).heartbeat();
+            boolean isMixed = consumer.members().stream().anyMatch(ConsumerMemberView::isClassic);
+            return isMixed && interval.compareTo(CLASSIC_HEARTBEAT_INTERVAL) < 0
+                    ? CLASSIC_HEARTBEAT_INTERVAL
+                    : interval;
+        }
+        return CLASSIC_HEARTBEAT_INTERVAL;
+    }
+
     private void forgetDeleted() {
         groups.offsets()
                 .forEach(offsets -> offsets.remove(
@@ -117,6 +155,7 @@ public final class GroupCoordinator implements Behaviour {
     @Override
     public void reset() {
         expulsions.clear();
+        heartbeats.clear();
         groups.clear();
         shareSessions.clear();
     }

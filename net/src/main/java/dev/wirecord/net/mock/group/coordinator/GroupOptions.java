@@ -8,6 +8,7 @@ import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.config.Option;
 import dev.wirecord.net.mock.config.OptionType;
 import dev.wirecord.net.mock.config.Options;
+import dev.wirecord.net.mock.config.StaticConfig;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
@@ -24,15 +25,15 @@ public final class GroupOptions {
 
     /** All of them. */
     public static final Options ALL = new Options(List.of(
-            inherited("consumer.session.timeout.ms", "45000", 45000, 60000),
-            inherited("consumer.heartbeat.interval.ms", "5000", 5000, 15000),
+            bounded("consumer.session.timeout.ms", "45000"),
+            bounded("consumer.heartbeat.interval.ms", "5000"),
             inherited("consumer.assignment.interval.ms", "1000", 0, 15000),
-            inherited("share.session.timeout.ms", "45000", 45000, 60000),
-            inherited("share.heartbeat.interval.ms", "5000", 5000, 15000),
+            bounded("share.session.timeout.ms", "45000"),
+            bounded("share.heartbeat.interval.ms", "5000"),
             inherited("share.assignment.interval.ms", "1000", 0, 15000),
-            inherited("share.record.lock.duration.ms", "30000", 15000, 60000),
-            inherited("share.delivery.count.limit", "5", 2, 10),
-            inherited("share.partition.max.record.locks", "2000", 100, 4000),
+            bounded("share.record.lock.duration.ms", "30000"),
+            bounded("share.delivery.count.limit", "5"),
+            bounded("share.partition.max.record.locks", "2000"),
             words(OFFSET_RESET, null, OptionType.STRING, "latest"),
             words(
                     "share.isolation.level",
@@ -54,6 +55,11 @@ public final class GroupOptions {
 
     private GroupOptions() {}
 
+    /** Creates a config whose minimum and maximum are broker configs, which {@link #check} applies. */
+    private static Option bounded(String name, String value) {
+        return inherited(name, value, 1, Integer.MAX_VALUE);
+    }
+
     /** A number for which brokers have a default with the same name, but for the word in front. */
     private static Option inherited(String name, String value, double smallest, double largest) {
         return number(name, "group." + name, OptionType.INT, value, smallest).atMost(largest);
@@ -64,7 +70,10 @@ public final class GroupOptions {
      *
      * @throws Refusal when something cannot have its value
      */
-    static void check(Map<String, String> values) {
+    static void check(Map<String, String> values, StaticConfig brokers) {
+        brokers.checkGroup(values).ifPresent(problem -> {
+            throw new Refusal(KafkaError.INVALID_CONFIG, problem);
+        });
         backlog(ALL.value(values, OFFSET_RESET));
         List<String> tags = Option.elements(ALL.value(values, RACK_TAGS));
         if (new HashSet<>(tags).size() < tags.size()) {

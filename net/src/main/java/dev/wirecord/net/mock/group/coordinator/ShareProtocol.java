@@ -29,6 +29,7 @@ final class ShareProtocol implements Handlers {
     }
 
     private ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, Caller caller) {
+        access.heartbeats().add(request.groupId(), request.memberId(), caller);
         try {
             if (request.groupId().isEmpty()
                     || request.memberId().isEmpty()

@@ -34,7 +34,8 @@ class ClassicGroupTest {
     private static final Duration REBALANCE = Duration.ofSeconds(60);
 
     private final ManualTimer timer = new ManualTimer();
-    private final ClassicGroup group = new ClassicGroup(timer, ClassicSettings.DEFAULT);
+    private final ClassicGroup group =
+            new ClassicGroup(timer, new ClassicSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30)));
 
     private static JoinGroupRequestBuilder request(String memberId, String... protocols) {
         return new JoinGroupRequestBuilder()

@@ -12,15 +12,18 @@ import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
+import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.log.Storage;
 import dev.wirecord.net.mock.topic.Topics;
 import dev.wirecord.net.mock.transaction.Transactions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +38,13 @@ class GroupCoordinatorTest {
     private final Clock clock = new Clock(lock);
     private final Cluster cluster = new Cluster();
     private final Topics topics = new Topics(cluster, new Storage(1000));
-    private final GroupCoordinator coordinator =
-            new GroupCoordinator(cluster, topics, clock, new Transactions(topics, clock, lock));
+    private final GroupCoordinator coordinator = new GroupCoordinator(
+            cluster,
+            topics,
+            clock,
+            new Transactions(topics, clock, lock),
+            new StaticConfig(Map.of()),
+            new Connections());
     private final Apis apis = new Apis(lock);
 
     @BeforeEach

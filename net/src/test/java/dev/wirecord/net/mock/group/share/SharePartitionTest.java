@@ -19,8 +19,14 @@ class SharePartitionTest {
 
     private static final int MANY = Integer.MAX_VALUE;
 
-    private static final ShareSettings SETTINGS =
-            new ShareSettings(ConsumerSettings.DEFAULT, Duration.ofSeconds(30), 5, 5, Duration.ZERO, false, true);
+    private static final ShareSettings SETTINGS = new ShareSettings(
+            new ConsumerSettings(Duration.ofMillis(500), Duration.ofSeconds(45)),
+            Duration.ofSeconds(30),
+            5,
+            5,
+            Duration.ZERO,
+            false,
+            true);
 
     private final ManualTimer timer = new ManualTimer();
     private final SharePartition partition = new SharePartition(timer, () -> SETTINGS, 10);

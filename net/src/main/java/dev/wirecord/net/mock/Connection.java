@@ -1,0 +1,15 @@
+package dev.wirecord.net.mock;
+
+/**
+ * Identifies a client connection.
+ *
+ * @param broker the id of the broker that accepted it
+ * @param address host and port of the client
+ */
+public record Connection(int broker, String address) {
+
+    /** Returns the connection on which a request arrived. */
+    public static Connection of(Caller caller) {
+        return new Connection(caller.broker(), caller.address());
+    }
+}

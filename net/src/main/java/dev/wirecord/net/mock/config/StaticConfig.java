@@ -1,0 +1,154 @@
+package dev.wirecord.net.mock.config;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The static broker configs of a cluster, which all its brokers share. Immutable. */
+public final class StaticConfig {
+
+    /** The group configs that have a default, a minimum and a maximum among the broker configs. */
+    private static final List<String> BOUNDED = List.of(
+            "consumer.heartbeat.interval.ms",
+            "consumer.session.timeout.ms",
+            "share.delivery.count.limit",
+            "share.heartbeat.interval.ms",
+            "share.partition.max.record.locks",
+            "share.record.lock.duration.ms",
+            "share.session.timeout.ms");
+
+    /** Shorter than Kafka's default, because a rebalance takes several heartbeats. */
+    private static final int DEFAULT_HEARTBEAT_INTERVAL_MS = 500;
+
+    private final Map<String, String> values;
+
+    /** Creates the configs from values that have passed {@link #parse}. */
+    public StaticConfig(Map<String, String> values) {
+        this.values = Map.copyOf(values);
+    }
+
+    /**
+     * Validates one config, and returns its normalized value.
+     *
+     * @param topicConfigs the topic configs, whose broker defaults are supported too
+     * @throws IllegalArgumentException if the mock does not support the config, or the value is invalid
+     */
+    public static String parse(String name, String value, Options topicConfigs) {
+        Option option = BrokerOptions.CONFIGURABLE.all().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .or(() -> topicConfigs.all().stream()
+                        .filter(each -> name.equals(each.brokerName()))
+                        .findFirst())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "broker config " + name + " is not supported by the mock" + hint(name, topicConfigs)));
+        String normalized =
+                option.type() == OptionType.BOOLEAN ? value.strip().toLowerCase(Locale.ROOT) : value.strip();
+        if (!option.accepts(normalized)) {
+            throw new IllegalArgumentException(name + " must be " + option.expected() + ", but was \"" + value + "\"");
+        }
+        return normalized;
+    }
+
+    /** Suggests the broker name of a topic or group config, or the name of the same config in milliseconds. */
+    private static String hint(String name, Options topicConfigs) {
+        if (BOUNDED.contains(name)) {
+            return "; use group." + name;
+        }
+        String inMillis = name.replaceFirst("\\.(hours|minutes)$", ".ms");
+        return topicConfigs.all().stream()
+                .filter(each ->
+                        each.brokerName() != null && (each.name().equals(name) || inMillis.equals(each.brokerName())))
+                .map(each -> "; use " + each.brokerName())
+                .findFirst()
+                .orElse("");
+    }
+
+    /**
+     * Checks that the configs do not contradict each other or the cluster size.
+     *
+     * @throws IllegalArgumentException if they do
+     */
+    public void requireConsistent(int brokers) {
+        int replicas = intValue("default.replication.factor");
+        if (replicas > brokers) {
+            throw new IllegalArgumentException("default.replication.factor must be at most the number of brokers ("
+                    + brokers + "), but was " + replicas);
+        }
+        String min = "group.min.session.timeout.ms";
+        Optional<String> problem = checkAtMost(min, intValue(min), "group.max.session.timeout.ms");
+        for (String name : BOUNDED) {
+            problem = problem.or(() -> checkBounds(name, "group." + name, intValue("group." + name)));
+        }
+        problem = problem.or(() -> checkHeartbeats("group.", Map.of()));
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get());
+        }
+    }
+
+    /** Checks the configs of one group against the brokers' bounds, and returns the first violation. */
+    public Optional<String> checkGroup(Map<String, String> groupConfigs) {
+        return BOUNDED.stream()
+                .filter(groupConfigs::containsKey)
+                .flatMap(name -> checkBounds(name, name, groupValue(groupConfigs, name)).stream())
+                .findFirst()
+                .or(() -> checkHeartbeats("", groupConfigs));
+    }
+
+    private Optional<String> checkBounds(String groupConfig, String label, int value) {
+        String min = "group." + groupConfig.replaceFirst("\\.", ".min.");
+        if (value < intValue(min)) {
+            return Optional.of(label + " must be at least " + min + " (" + intValue(min) + "), but was " + value);
+        }
+        return checkAtMost(label, value, "group." + groupConfig.replaceFirst("\\.", ".max."));
+    }
+
+    private Optional<String> checkAtMost(String label, int value, String max) {
+        return value > intValue(max)
+                ? Optional.of(label + " must be at most " + max + " (" + intValue(max) + "), but was " + value)
+                : Optional.empty();
+    }
+
+    private Optional<String> checkHeartbeats(String prefix, Map<String, String> groupConfigs) {
+        for (String protocol : List.of("consumer", "share")) {
+            int heartbeat = heartbeatIntervalMs(groupConfigs, protocol);
+            int session = groupValue(groupConfigs, protocol + ".session.timeout.ms");
+            if (heartbeat >= session) {
+                return Optional.of(prefix + protocol + ".heartbeat.interval.ms must be less than " + prefix + protocol
+                        + ".session.timeout.ms (" + session + "), but was " + heartbeat);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the configs that are set. */
+    public Map<String, String> values() {
+        return values;
+    }
+
+    /** Returns the value or default of a broker config. */
+    public int intValue(String name) {
+        return Integer.parseInt(BrokerOptions.CONFIGURABLE.value(values, name));
+    }
+
+    /** Returns the value or default of a broker config in milliseconds. */
+    public Duration millis(String name) {
+        return Duration.ofMillis(intValue(name));
+    }
+
+    /** Returns a group's own value of a config, or else the brokers' default. */
+    public int groupValue(Map<String, String> groupConfigs, String name) {
+        String own = groupConfigs.get(name);
+        return own == null ? intValue("group." + name) : Integer.parseInt(own);
+    }
+
+    /** Returns the heartbeat interval for the members of a group whose protocol is "consumer" or "share". */
+    public int heartbeatIntervalMs(Map<String, String> groupConfigs, String protocol) {
+        String name = protocol + ".heartbeat.interval.ms";
+        return groupConfigs.containsKey(name) || values.containsKey("group." + name)
+                ? groupValue(groupConfigs, name)
+                : DEFAULT_HEARTBEAT_INTERVAL_MS;
+    }
+}
