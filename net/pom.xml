@@ -17,6 +17,8 @@
   <properties>
     <!-- The last clients before 4.0, which speak older versions. -->
     <older-clients.version>3.9.1</older-clients.version>
+    <!-- Before flexible versions, PRODUCER_FENCED and per-record errors. -->
+    <oldest-clients.version>2.3.1</oldest-clients.version>
     <older-clients>${project.build.directory}/older-clients</older-clients>
   </properties>
 
@@ -74,12 +76,18 @@
             <phase>generate-test-resources</phase>
             <configuration>
               <outputDirectory>${older-clients}</outputDirectory>
-              <stripVersion>true</stripVersion>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>${older-clients.version}</version>
+                  <destFileName>older.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${oldest-clients.version}</version>
+                  <destFileName>oldest.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -90,7 +98,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <older-clients>${older-clients}/kafka-clients.jar</older-clients>
+            <older-clients>${older-clients}/older.jar</older-clients>
+            <oldest-clients>${older-clients}/oldest.jar</oldest-clients>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -8,15 +8,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs {@link Programs} with Kafka's clients of the tests' class path, or with those of 3.9. */
+/** Runs {@link Programs} with Kafka's clients of the tests' class path, or with those of 3.9 or 2.3. */
 public final class ClientVersions {
 
     private ClientVersions() {}
 
-    /** The class path of the tests, with the older clients first. */
+    /** Returns the test class path with kafka-clients 3.9 first. */
     public static URLClassLoader olderClients() throws Exception {
+        return withClients(System.getProperty("older-clients"));
+    }
+
+    /** Returns the test class path with kafka-clients 2.3 first. */
+    public static URLClassLoader oldestClients() throws Exception {
+        return withClients(System.getProperty("oldest-clients"));
+    }
+
+    private static URLClassLoader withClients(String jar) throws Exception {
         List<URL> urls = new ArrayList<>();
-        urls.add(Path.of(System.getProperty("older-clients")).toUri().toURL());
+        urls.add(Path.of(jar).toUri().toURL());
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         for (String entry : path.split(File.pathSeparator, -1)) {
             urls.add(Path.of(entry).toUri().toURL());
