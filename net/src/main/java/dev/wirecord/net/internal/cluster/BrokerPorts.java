@@ -5,6 +5,7 @@ import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
+import dev.wirecord.net.internal.server.RejectionLog;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -42,6 +43,7 @@ public final class BrokerPorts {
             ClusterLock lock)
             throws IOException {
         this.dispatcher = dispatcher;
+        RejectionLog rejections = new RejectionLog(dispatcher.registry());
         try {
             while (ports.size() < brokers) {
                 int id = ports.size() + 1;
@@ -63,7 +65,13 @@ public final class BrokerPorts {
                                 client.onClose(disconnect);
                                 socket.serve(
                                         new ServerConnection(
-                                                socket.session(), dispatcher, offered, authenticators.get(), fallback),
+                                                socket.session(),
+                                                dispatcher,
+                                                offered,
+                                                authenticators.get(),
+                                                fallback,
+                                                request ->
+                                                        rejections.add(request, offered.supported(request.apiKey()))),
                                         disconnect);
                             } finally {
                                 disconnect.run();

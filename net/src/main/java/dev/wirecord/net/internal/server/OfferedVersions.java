@@ -75,6 +75,17 @@ public final class OfferedVersions {
         return served == null ? dispatcher.hasRules(id) || isBuiltIn(id) : served.contains(id.apiVersion());
     }
 
+    /** Returns the accepted versions of an API. Unlike the advertised ones, they lack the Produce versions that Kafka 4 dropped. */
+    public Versions supported(int apiKey) {
+        Versions known = fallbackVersions.get(apiKey);
+        if (known == null) {
+            boolean isServed =
+                    builtIn.contains(apiKey) || dispatcher.apisWithRules().contains(apiKey);
+            known = isServed ? versions(registry, apiKey) : Versions.NONE;
+        }
+        return known.intersect(cap.allowed(apiKey)).intersect(restrictions.getOrDefault(apiKey, Versions.ALL));
+    }
+
     /** Creates the response to an ApiVersions request. */
     ApiVersionsResponse response(Exchange exchange) {
         KafkaError error = isBuiltIn(exchange.id()) && !isExcluded(exchange.id())

@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
@@ -11,6 +12,7 @@ import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** The pipeline of one connection to a server or mock: authentication, version check, filters, rules, built-in handling. */
 public final class ServerConnection implements Handler {
@@ -18,13 +20,21 @@ public final class ServerConnection implements Handler {
     private final Handler authentication;
     private final BuiltIns builtIns;
     private final Handler filters;
+    private final Consumer<RequestId> onUnsupported;
 
+    /**
+     * Assembles the pipeline.
+     *
+     * @param onUnsupported gets each request that is rejected for its API or version
+     */
     public ServerConnection(
             ClientSession session,
             Dispatcher dispatcher,
             OfferedVersions offered,
             ServerAuthenticator authenticator,
-            Fallback fallback) {
+            Fallback fallback,
+            Consumer<RequestId> onUnsupported) {
+        this.onUnsupported = onUnsupported;
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
         this.filters = FilterStage.before(
@@ -45,6 +55,7 @@ public final class ServerConnection implements Handler {
         if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);
         }
+        onUnsupported.accept(request.id());
         // As on a broker: there is no version in which the client could be told.
         throw new ProtocolException("unsupported API or version: " + request);
     }
