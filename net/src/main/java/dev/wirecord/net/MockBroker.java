@@ -82,7 +82,7 @@ public final class MockBroker implements ScriptedBroker {
     MockBroker(MockBrokerBuilder options) throws IOException {
         StaticConfig config = options.staticConfig();
         Connections connections = new Connections();
-        topics = new Topics(cluster, new Storage(options.maxStoredBytes()));
+        topics = new Topics(cluster, new Storage(options.maxStoredBytes(), this::warn));
         placement = new Placement(cluster, options.partitions(), config.intValue("default.replication.factor"));
         Transactions transactions = new Transactions(topics, clock, lock);
         groups = new GroupCoordinator(cluster, topics, clock, transactions, config, connections);
@@ -152,6 +152,11 @@ public final class MockBroker implements ScriptedBroker {
     /** Begins a cluster with options; {@link MockBrokerBuilder#start} starts it. */
     public static MockBrokerBuilder builder() {
         return new MockBrokerBuilder();
+    }
+
+    private void warn(String message) {
+        // Log handlers are user code.
+        lock.runOutside(() -> System.getLogger(MockBroker.class.getName()).log(System.Logger.Level.WARNING, message));
     }
 
     private void run(int broker) {
@@ -262,8 +267,27 @@ public final class MockBroker implements ScriptedBroker {
     }
 
     /**
-     * Removes all rules and data, forgets all exchanges and starts all brokers, so that the next test finds a new cluster.
-     * Connections stay.
+     * Prepares the cluster for the next test while clients keep running. It removes all rules, deletes all records, moves
+     * committed offsets and share groups to the log end, and clears the exchanges. It also starts stopped brokers and undoes
+     * {@link #advance}. Topics, configs, groups, producer ids, open transactions and connections stay, and offsets keep counting.
+     *
+     * <p>A consumer that has not fetched all records gets OFFSET_OUT_OF_RANGE, and applies its {@code auto.offset.reset}.
+     */
+    public void clear() {
+        rules.reset();
+        lock.run(() -> {
+            cluster.brokers().forEach(this::startBroker);
+            topics.deleteRecords();
+            groups.skipToLogEnd();
+            clock.reset();
+        });
+        exchanges().clear();
+    }
+
+    /**
+     * Removes all rules, exchanges, topics, groups and transactions and starts all brokers, so that the next test finds a new
+     * cluster. Close all clients first: those that keep running have offsets, partition counts and producer ids that no longer
+     * exist, so they can skip or repeat records, or hang. Use {@link #clear} with them.
      */
     @Override
     public void reset() {

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** The offsets that a group has committed, and those that wait for the end of a transaction. */
 public final class GroupOffsets {
@@ -58,6 +60,16 @@ public final class GroupOffsets {
         NavigableMap<TopicPartition, CommittedOffset> all = new TreeMap<>(ORDER);
         committed.forEach((partition, commit) -> all.put(partition, commit.offset()));
         return all;
+    }
+
+    /** Moves all offsets, also those of open transactions, and keeps their metadata. */
+    public void move(ToLongFunction<TopicPartition> target) {
+        BiFunction<TopicPartition, Commit, Commit> move = (partition, commit) -> new Commit(
+                commit.number(),
+                new CommittedOffset(
+                        target.applyAsLong(partition), -1, commit.offset().metadata()));
+        committed.replaceAll(move);
+        pending.values().forEach(offsets -> offsets.replaceAll(move));
     }
 
     /** Forgets the offsets of some partitions. */

@@ -46,11 +46,13 @@ public final class PartitionLog {
 
     /** The offset up to which no transaction is open. */
     public long stableEnd() {
-        return producers.values().stream()
+        long firstOpen = producers.values().stream()
                 .map(ProducerState::transactionStart)
                 .flatMapToLong(OptionalLong::stream)
                 .min()
                 .orElse(endOffset);
+        // The first records of an open transaction may have been deleted.
+        return Math.max(firstOpen, startOffset);
     }
 
     /** The idempotent producers that have written to it. */

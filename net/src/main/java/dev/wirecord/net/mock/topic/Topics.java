@@ -139,6 +139,16 @@ public final class Topics {
         }
     }
 
+    /** Deletes all records. Offsets and producer state stay. */
+    public void deleteRecords() {
+        for (Topic topic : all()) {
+            for (Partition partition : topic.partitions()) {
+                partition.log().deleteBefore(partition.log().endOffset());
+                partition.changed();
+            }
+        }
+    }
+
     private void changed() {
         listeners.forEach(Runnable::run);
     }

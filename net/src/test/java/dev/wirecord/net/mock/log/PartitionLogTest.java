@@ -22,7 +22,7 @@ class PartitionLogTest {
     private static final LogSettings USUAL =
             new LogSettings(1000, false, false, Optional.empty(), 1000, 10, 1, 100, -1);
 
-    private final Storage storage = new Storage(10_000);
+    private final Storage storage = new Storage(10_000, warning -> {});
     private final PartitionLog log = new PartitionLog(storage);
 
     private static Records batch(long time, int count) {

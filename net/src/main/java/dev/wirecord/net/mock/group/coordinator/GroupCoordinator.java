@@ -19,6 +19,7 @@ import dev.wirecord.net.mock.group.consumer.ConsumerMemberView;
 import dev.wirecord.net.mock.group.share.ShareGroup;
 import dev.wirecord.net.mock.group.share.ShareSessions;
 import dev.wirecord.net.mock.group.share.SharedRecord;
+import dev.wirecord.net.mock.topic.Topic;
 import dev.wirecord.net.mock.topic.Topics;
 import java.time.Duration;
 import java.util.List;
@@ -139,6 +140,22 @@ public final class GroupCoordinator implements Behaviour {
                     : interval;
         }
         return CLASSIC_HEARTBEAT_INTERVAL;
+    }
+
+    /** Moves all committed offsets and share-partition start offsets to the end of their logs. */
+    public void skipToLogEnd() {
+        groups.offsets().forEach(offsets -> offsets.move(id -> logEnd(topics.find(id.topic()), id.partition())));
+        for (Group group : groups.all().values()) {
+            if (group instanceof ShareGroup share) {
+                share.move(id -> logEnd(topics.find(id.topicId()), id.partition()));
+            }
+        }
+    }
+
+    private static long logEnd(Optional<Topic> topic, int partition) {
+        return topic.flatMap(found -> found.partition(partition))
+                .map(found -> found.log().endOffset())
+                .orElse(0L);
     }
 
     private void forgetDeleted() {

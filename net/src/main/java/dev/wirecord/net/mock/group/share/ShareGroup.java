@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -199,6 +200,11 @@ public final class ShareGroup implements Group {
     public void move(TopicIdPartition partition, long start) {
         close(partition);
         partitions.put(partition, new SharePartition(timer, settings, start));
+    }
+
+    /** Moves the start offset of every partition that it has begun to read. */
+    public void move(ToLongFunction<TopicIdPartition> start) {
+        List.copyOf(partitions.keySet()).forEach(partition -> move(partition, start.applyAsLong(partition)));
     }
 
     /** Forgets what it has read of a topic. */

@@ -53,6 +53,7 @@ public final class SharePartition {
     /** What was done before the first record that is left, for tests to look at. */
     private final NavigableMap<Long, SharedRecord> done = new TreeMap<>();
 
+    private final long initialStart;
     private long start;
 
     /**
@@ -63,6 +64,7 @@ public final class SharePartition {
     public SharePartition(Timer timer, Supplier<ShareSettings> settings, long start) {
         this.timer = timer;
         this.settings = settings;
+        this.initialStart = start;
         this.start = start;
     }
 
@@ -154,7 +156,8 @@ public final class SharePartition {
         if (types.contains(RENEW) && !settings.get().canRenew()) {
             return KafkaError.INVALID_RECORD_STATE;
         }
-        for (long offset = first; offset <= last; offset++) {
+        // A member may still have records from before the start offset was moved. Kafka ignores their acknowledgements.
+        for (long offset = Math.max(first, initialStart); offset <= last; offset++) {
             Delivery delivery = deliveries.get(offset);
             if (delivery == null || !memberId.equals(delivery.owner)) {
                 return KafkaError.INVALID_RECORD_STATE;
