@@ -97,7 +97,8 @@ class FetchSessionRulesTest {
     private static ScriptedBroker start(boolean isReal, String name) throws Exception {
         ScriptedBroker broker = isReal ? KafkaProxy.to(SharedBroker.get().bootstrapServers()) : MockBroker.start();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
-            admin.createTopics(List.of(new NewTopic(name + "-a", 1, (short) 1), new NewTopic(name + "-b", 1, (short) 1)))
+            admin.createTopics(
+                            List.of(new NewTopic(name + "-a", 1, (short) 1), new NewTopic(name + "-b", 1, (short) 1)))
                     .all()
                     .get();
             AlterConfigOp earliest =

@@ -59,7 +59,9 @@ class MockTopicTest {
 
         topic.produce("a", "produced").add("a", "added").produce(null, "keyless");
 
-        assertEquals("[0@0 a=added, 0@1 null=keyless, 1@0 a=produced]", topic.records().toString());
+        assertEquals(
+                "[0@0 a=added, 0@1 null=keyless, 1@0 a=produced]",
+                topic.records().toString());
     }
 
     @Test
@@ -83,7 +85,8 @@ class MockTopicTest {
             for (ConsumerRecord<String, String> record : Await.records(consumer, 6)) {
                 StringBuilder line = new StringBuilder(record.key() + "=" + record.value());
                 record.headers()
-                        .forEach(header -> line.append(" " + header.key() + ":" + text.deserialize("", header.value())));
+                        .forEach(
+                                header -> line.append(" " + header.key() + ":" + text.deserialize("", header.value())));
                 seen.add(line + (record.timestamp() == time.toEpochMilli() ? " old" : ""));
             }
         }
@@ -115,7 +118,9 @@ class MockTopicTest {
         assertThrows(IllegalArgumentException.class, () -> compacted.produce(null, "no key"));
         assertEquals(
                 "timestamp must not be before 1970, but was 1969-12-31T23:59:59.999Z",
-                assertThrows(IllegalArgumentException.class, () -> compacted.produce(Instant.ofEpochMilli(-1), "k", "v"))
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> compacted.produce(Instant.ofEpochMilli(-1), "k", "v"))
                         .getMessage());
         assertEquals(List.of(), compacted.records());
     }

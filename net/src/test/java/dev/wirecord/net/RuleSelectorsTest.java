@@ -84,9 +84,11 @@ class RuleSelectorsTest {
                 Map.of("orders", TOPIC_AUTHORIZATION_FAILED, "invoices", NONE), produce(version, "orders", "invoices"));
 
         assertEquals(List.of(1, 2), counts());
-        assertEquals(List.of(), broker.exchanges().of(MetadataRequest.class).stream()
-                .filter(exchange -> !exchange.request().allowAutoTopicCreation())
-                .toList());
+        assertEquals(
+                List.of(),
+                broker.exchanges().of(MetadataRequest.class).stream()
+                        .filter(exchange -> !exchange.request().allowAutoTopicCreation())
+                        .toList());
         broker.verify();
     }
 

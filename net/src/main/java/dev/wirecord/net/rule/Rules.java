@@ -114,7 +114,8 @@ public final class Rules {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
 
-    private static Decision<Object, Object> apply(Rule<?, ?> matching, Object request, Supplier<RequestContext> context) {
+    private static Decision<Object, Object> apply(
+            Rule<?, ?> matching, Object request, Supplier<RequestContext> context) {
         @SuppressWarnings(
                 "unchecked") // the rule is for the request's class, and gets nothing but that and its response
         Rule<Object, Object> rule = (Rule<Object, Object>) matching;

@@ -107,8 +107,7 @@ final class FetchErrorInjector {
             FailedFetchTopics failed = new FailedFetchTopics(select(fetchSession, fails), injected.error());
             request.requireWholeResponse();
             return Optional.of(next.handle(request)
-                    .thenApply(response ->
-                            responses.edit(request, response, old -> failed.mark((FetchResponse) old))));
+                    .thenApply(response -> responses.edit(request, response, old -> failed.mark((FetchResponse) old))));
         }
         if (body instanceof ShareFetchRequest fetch) {
             FailedFetchTopics failed = new FailedFetchTopics(select(shareSession, fails), injected.error());

@@ -80,8 +80,7 @@ final class PartialFailure implements EntityMapper {
 
     @Override
     public boolean keepsTopicId(UUID id) {
-        return injected.type() != EntityType.TOPIC_NAME
-                || !injected.names().contains(entities.nameOf(TopicKey.of(id)));
+        return injected.type() != EntityType.TOPIC_NAME || !injected.names().contains(entities.nameOf(TopicKey.of(id)));
     }
 
     @Override

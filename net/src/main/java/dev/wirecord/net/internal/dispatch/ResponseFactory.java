@@ -97,7 +97,10 @@ public final class ResponseFactory {
 
     /** Changes the record of a response, if it has one. */
     Response edit(Request request, Response response, UnaryOperator<Object> change) {
-        return body(request, response).map(change).<Response>map(Response.Body::new).orElse(response);
+        return body(request, response)
+                .map(change)
+                .<Response>map(Response.Body::new)
+                .orElse(response);
     }
 
     private Optional<Object> body(Request request, Response response) {
