@@ -219,6 +219,16 @@ class RuleSelectorsTest {
     }
 
     @Test
+    void aRuleThatANewerOneShadowsDoesNotApply() throws IOException {
+        broker.on(ProduceRequest.class).runBefore(request -> mock.topic("orders").add("shadowed"));
+        broker.on(ProduceRequest.class).fail(NOT_LEADER_OR_FOLLOWER);
+
+        assertEquals(Map.of("orders", NOT_LEADER_OR_FOLLOWER), produce(13, "orders"));
+        assertEquals(List.of(0, 0), counts());
+        assertThrows(AssertionError.class, broker::verify);
+    }
+
+    @Test
     void aFailedAssertionInThatCodeFailsVerification() throws IOException {
         broker.on(ProduceRequest.class).runBefore(request -> assertEquals(1, 2));
 

@@ -106,7 +106,19 @@ public final class Rules {
                 }
             }
         }
-        return decisions.stream().map(Supplier::get).iterator();
+        // Not the iterator of a stream, whose hasNext() would apply the next rule.
+        Iterator<Supplier<Decision<Object, Object>>> pending = decisions.iterator();
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return pending.hasNext();
+            }
+
+            @Override
+            public Decision<Object, Object> next() {
+                return pending.next().get();
+            }
+        };
     }
 
     /** Answers with what a rule has thrown, as a rule does whose answer throws. */
