@@ -34,6 +34,11 @@ final class ConversationOptions {
                             + " part by part.")
     private boolean trees;
 
+    /** Returns whether any of these options was given. */
+    boolean isGiven() {
+        return trees || !only.isEmpty();
+    }
+
     /** Whether to show messages whole. */
     boolean hasTrees() {
         return trees;

@@ -1,12 +1,20 @@
 package dev.wirecord.explorer.command;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.mock.MockCluster;
+import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,12 +31,16 @@ import picocli.CommandLine.Spec;
         description = {
             "It starts in an instant. Clients create topics by using them, as with Kafka.",
             "",
-            "It is for tests: it listens on the loopback address alone, and nothing is kept when it ends. Ctrl-C ends it."
+            "It is for tests: nothing is kept when it ends. Ctrl-C ends it. With --json, the first line of output is"
+                    + " an object whose bootstrapServers member is the address for clients."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord mock",
             "  wirecord mock --port 19092 --brokers 3 --topic orders:6 --topic invoices",
+            "  wirecord mock --port 0 --json --log-requests",
+            "  wirecord mock --release 3.6 --config message.max.bytes=100000",
+            "  wirecord mock --bind 0.0.0.0 --advertised-host kafka",
             "  wirecord mock --load said.wirecord"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -42,25 +54,13 @@ public final class MockCommand implements Callable<Integer> {
     @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
-    @Option(
-            names = {"-p", "--port"},
-            paramLabel = "N",
-            defaultValue = "9092",
-            description = "The port of the first broker; others have the next ones. 0 for any that are free. Default:"
-                    + " ${DEFAULT-VALUE}.")
-    private int port;
-
-    @Option(
-            names = "--brokers",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "How many brokers there are. Default: ${DEFAULT-VALUE}.")
-    private int brokers;
+    @Mixin
+    private MockOptions options;
 
     @Option(
             names = "--topic",
             paramLabel = "NAME[:PARTITIONS]",
-            description = "Create a topic, with one partition unless you say more. Can be repeated.")
+            description = "Create a topic, by default with the partitions of --partitions. Can be repeated.")
     private List<String> topics = List.of();
 
     @Option(
@@ -69,35 +69,72 @@ public final class MockCommand implements Callable<Integer> {
             description = "Put the records of a recording by \"wirecord proxy\", or of a capture, into its topics.")
     private @Nullable Path recording;
 
+    @Option(names = "--log-requests", description = "Print a line for each request, as \"wirecord proxy\" does.")
+    private boolean logsRequests;
+
+    @Mixin
+    private ConversationOptions shown;
+
+    @Mixin
+    private OutputOptions output;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (port < 0 || port > 0xffff) {
-            throw refuse("--port is 0 to 65535, not " + port);
+        if (!logsRequests && shown.isGiven()) {
+            throw refuse("--only and --trees need --log-requests");
         }
-        if (brokers < 1) {
-            throw refuse("--brokers is 1 or more, not " + brokers);
-        }
-        LogLines.install(spec.commandLine().getErr());
-        try (MockCluster kafka = MockCluster.start(brokers, port)) {
+        Consumer<Exchange> printer = logsRequests
+                ? shown.printer(CodecRegistry.load(), TopicMessages.none(), output, NumbersForm.NUMBER)
+                : exchange -> {};
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        LogLines.install(err);
+        try (MockCluster kafka = MockSetup.start(options, spec.commandLine())) {
             topics.forEach(topic -> create(kafka, topic));
-            PrintWriter out = spec.commandLine().getOut();
-            if (recording != null) {
-                out.println(
-                        "Loaded " + kafka.load(recording, spec.commandLine().getErr()::println) + " record batches.");
+            int batches = recording == null ? 0 : kafka.load(recording, err::println);
+            try (GracefulShutdown shutdown = new GracefulShutdown();
+                    LivePrinter live = new LivePrinter(printer, out, shutdown)) {
+                // The ready line comes first, even if a client is already polling the port.
+                CompletableFuture<Boolean> ready = new CompletableFuture<>();
+                if (logsRequests) {
+                    kafka.listen(exchange -> {
+                        shutdown.awaitUnlessRequested(ready);
+                        live.accept(exchange);
+                    });
+                }
+                printReady(out, kafka.address(), batches);
+                ready.complete(true);
+                if (out.checkError()) {
+                    return ExitCodes.WRONG;
+                }
+                shutdown.await();
+                return ExitCodes.SOUND;
             }
-            out.println("Clients start at " + kafka.address() + ". Ctrl-C ends it.");
-            if (out.checkError()) {
-                return ExitCodes.WRONG;
-            }
-            new CountDownLatch(1).await();
-            return ExitCodes.SOUND;
         }
+    }
+
+    private void printReady(PrintWriter out, String address, int batches) {
+        if (output.isJson()) {
+            out.println(VisibleText.ofJson(JsonNodeFactory.instance
+                    .objectNode()
+                    .put("event", "ready")
+                    .put("bootstrapServers", address)
+                    .put("loadedBatches", batches)
+                    .toString()));
+            return;
+        }
+        if (recording != null) {
+            out.println("Loaded " + batches + " record batches.");
+        }
+        out.println("Clients start at " + VisibleText.of(address) + ". Ctrl-C ends it.");
     }
 
     private void create(MockCluster kafka, String topic) {
         int colon = topic.lastIndexOf(':');
         try {
-            int partitions = colon < 0 ? 1 : Integer.parseInt(topic.substring(colon + 1));
+            int partitions = colon < 0
+                    ? Objects.requireNonNullElse(options.partitions, 1)
+                    : Integer.parseInt(topic.substring(colon + 1));
             kafka.create(colon < 0 ? topic : topic.substring(0, colon), partitions);
         } catch (NumberFormatException e) {
             throw refuse("--topic is NAME or NAME:PARTITIONS, not " + topic);

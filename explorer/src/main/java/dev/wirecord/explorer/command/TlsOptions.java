@@ -50,8 +50,7 @@ final class TlsOptions {
                 file(keystore, keystorePassword, "WIRECORD_KEYSTORE_PASSWORD"));
     }
 
-    private static @Nullable KeyFile file(@Nullable Path path, @Nullable Path password, String variable)
-            throws IOException {
+    static @Nullable KeyFile file(@Nullable Path path, @Nullable Path password, String variable) throws IOException {
         return path == null ? null : new KeyFile(path, Secret.read(password, variable));
     }
 }

@@ -1,9 +1,11 @@
 package dev.wirecord.explorer.mock;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.MockBrokerBuilder;
 import dev.wirecord.net.MockTopic;
 import dev.wirecord.record.Records;
 import java.io.IOException;
@@ -30,14 +32,27 @@ public final class MockCluster implements AutoCloseable {
      * @throws InputException when a port is taken
      */
     public static MockCluster start(int brokers, int port) {
+        return start(MockBroker.builder()
+                .brokers(brokers)
+                .address(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+    }
+
+    /**
+     * Starts the cluster that a builder describes.
+     *
+     * @throws InputException if a port cannot be bound
+     */
+    public static MockCluster start(MockBrokerBuilder builder) {
         try {
-            return new MockCluster(MockBroker.builder()
-                    .brokers(brokers)
-                    .address(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                    .start());
+            return new MockCluster(builder.start());
         } catch (UncheckedIOException e) {
             throw new InputException(e.getMessage());
         }
+    }
+
+    /** Passes each exchange to a listener when it has ended. */
+    public void listen(Consumer<Exchange> listener) {
+        kafka.exchanges().listen(listener);
     }
 
     /** Where clients start. */

@@ -23,7 +23,7 @@ public record TlsFiles(@Nullable KeyFile trusted, @Nullable KeyFile own) {
      * @throws IOException when one cannot be read
      * @throws InputException when one is not what it should be
      */
-    SSLContext context() throws IOException {
+    public SSLContext context() throws IOException {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted == null ? null : trusted.read());

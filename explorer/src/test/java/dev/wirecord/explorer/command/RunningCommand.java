@@ -54,6 +54,11 @@ final class RunningCommand implements AutoCloseable {
         return out.toString().lines().toList();
     }
 
+    /** Returns what the command has written to standard error so far. */
+    String err() {
+        return err.toString();
+    }
+
     @Override
     public void close() {
         thread.interrupt();
