@@ -75,6 +75,7 @@
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
             <pomExclude>netty41/pom.xml</pomExclude>
+            <pomExclude>springboot/pom.xml</pomExclude>
             <pomExclude>topics/pom.xml</pomExclude>
           </pomExcludes>
           <cloneProjectsTo>${it.directory}/target/it</cloneProjectsTo>

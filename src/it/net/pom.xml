@@ -64,6 +64,7 @@
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
             <pomInclude>netty41/pom.xml</pomInclude>
+            <pomInclude>springboot/pom.xml</pomInclude>
             <pomInclude>topics/pom.xml</pomInclude>
           </pomIncludes>
         </configuration>
