@@ -47,7 +47,7 @@ final class Transaction {
     private long producerId;
     private short epoch = NO_EPOCH;
     private short lastEpoch = NO_EPOCH;
-    private boolean bumpsEpochs;
+
     private int timeoutMs;
     private long startTime = -1;
 
@@ -148,9 +148,9 @@ final class Transaction {
     /**
      * Whether a producer may end its transaction now.
      *
-     * @param newBumpsEpochs whether every end takes a new epoch, as from version 5 of EndTxn on
+     * @param bumpsEpochs whether every end takes a new epoch, as from version 5 of EndTxn on
      */
-    Ending ending(long id, short producerEpoch, boolean isCommitted, boolean newBumpsEpochs) {
+    Ending ending(long id, short producerEpoch, boolean isCommitted, boolean bumpsEpochs) {
         boolean isComplete = state == State.COMMITTED || state == State.ABORTED;
         boolean isRepeated = isComplete && (bumpsEpochs ? producerEpoch == epoch - 1 : producerEpoch == epoch);
         KafkaError error = check(id, producerEpoch);
@@ -161,7 +161,7 @@ final class Transaction {
             return new Ending(error);
         }
         // A producer that does not announce its partitions may abort without knowing whether there are any.
-        return state == State.ONGOING || (newBumpsEpochs && !isCommitted)
+        return state == State.ONGOING || (bumpsEpochs && !isCommitted)
                 ? Ending.NOW
                 : new Ending(KafkaError.INVALID_TXN_STATE);
     }
@@ -177,15 +177,16 @@ final class Transaction {
     }
 
     /** Ends the transaction. */
-    Outcome end(boolean isCommitted, boolean newBumpsEpochs) {
+    Outcome end(boolean isCommitted, boolean bumpsEpochs) {
         long writer = producerId;
-        short markerEpoch = (short) (newBumpsEpochs ? epoch + 1 : epoch);
-        if (newBumpsEpochs) {
+        short markerEpoch = (short) (bumpsEpochs ? epoch + 1 : epoch);
+        if (bumpsEpochs) {
+            // A producer whose transaction has timed out can recover with its old epoch (KIP-588).
+            lastEpoch = epoch;
             bump();
         }
         Outcome outcome = new Outcome(writer, markerEpoch, isCommitted, Set.copyOf(parts), Set.copyOf(groups));
-        bumpsEpochs = newBumpsEpochs;
-        lastEpoch = NO_EPOCH;
+
         state = isCommitted ? State.COMMITTED : State.ABORTED;
         parts.clear();
         groups.clear();

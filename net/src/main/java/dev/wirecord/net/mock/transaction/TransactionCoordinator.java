@@ -26,6 +26,7 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class TransactionCoordinator implements Behaviour {
 
     private static final int FIRST_THAT_BUMPS_EPOCHS = 5;
     private static final int FIRST_WITH_MANY = 4;
+    private static final int FIRST_WITH_PRODUCER_FENCED = 2;
+    private static final int FIRST_INIT_WITH_PRODUCER_FENCED = 4;
 
     private final Cluster cluster;
     private final Topics topics;
@@ -73,6 +76,9 @@ public final class TransactionCoordinator implements Behaviour {
 
     private InitProducerIdResponse init(InitProducerIdRequest request, Caller caller) {
         String id = request.transactionalId();
+        if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
+            return initFailure(KafkaError.INVALID_REQUEST, caller);
+        }
         if (id == null) {
             return new InitProducerIdResponseBuilder()
                     .producerId(transactions.newProducerId())
@@ -82,9 +88,30 @@ public final class TransactionCoordinator implements Behaviour {
         if (error == KafkaError.NONE) {
             error = checkOptions(request);
         }
-        return error == KafkaError.NONE
-                ? initTransactional(id, request)
-                : new InitProducerIdResponseBuilder().errorCode(error.code()).build();
+        if (error == KafkaError.NONE) {
+            error = initTransactional(transactions.findOrCreate(id), request);
+        }
+        if (error != KafkaError.NONE) {
+            return initFailure(error, caller);
+        }
+        Transaction transaction = transactions.findOrCreate(id);
+        return new InitProducerIdResponseBuilder()
+                .producerId(transaction.producerId())
+                .producerEpoch(transaction.epoch())
+                .build();
+    }
+
+    private static InitProducerIdResponse initFailure(KafkaError error, Caller caller) {
+        return new InitProducerIdResponseBuilder()
+                .errorCode(VersionedErrors.ofCoordinator(error, caller.version() >= FIRST_INIT_WITH_PRODUCER_FENCED)
+                        .code())
+                .producerEpoch((short) -1)
+                .build();
+    }
+
+    private static short code(KafkaError error, Caller caller) {
+        return VersionedErrors.ofCoordinator(error, caller.version() >= FIRST_WITH_PRODUCER_FENCED)
+                .code();
     }
 
     private KafkaError checkOptions(InitProducerIdRequest request) {
@@ -97,20 +124,15 @@ public final class TransactionCoordinator implements Behaviour {
         return request.keepPreparedTxn() ? KafkaError.UNSUPPORTED_VERSION : KafkaError.NONE;
     }
 
-    private InitProducerIdResponse initTransactional(String id, InitProducerIdRequest request) {
-        InitProducerIdResponseBuilder response = new InitProducerIdResponseBuilder();
-        Transaction transaction = transactions.findOrCreate(id);
-        if (transaction.state() == Transaction.State.ONGOING) {
-            transactions.tell(transaction.end(false, true));
-            return response.errorCode(KafkaError.CONCURRENT_TRANSACTIONS.code()).build();
+    private KafkaError initTransactional(Transaction transaction, InitProducerIdRequest request) {
+        if (transaction.state() != Transaction.State.ONGOING) {
+            return transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
         }
-        KafkaError error =
-                transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
-        response.errorCode(error.code());
-        if (error == KafkaError.NONE) {
-            response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
+        if (request.producerId() != -1 && request.producerId() != transaction.producerId()) {
+            return KafkaError.PRODUCER_FENCED;
         }
-        return response.build();
+        transactions.tell(transaction.end(false, true));
+        return KafkaError.CONCURRENT_TRANSACTIONS;
     }
 
     private AddPartitionsToTxnResponse addPartitions(AddPartitionsToTxnRequest request, Caller caller) {
@@ -143,7 +165,7 @@ public final class TransactionCoordinator implements Behaviour {
                 .map(topic -> new AddPartitionsToTxnResponse_AddPartitionsToTxnTopicResultBuilder()
                         .name(topic.name())
                         .resultsByPartition(topic.partitions().stream()
-                                .map(partition -> add(asked, topic, partition, error, allExist))
+                                .map(partition -> add(asked, topic, partition, error, allExist, caller))
                                 .toList())
                         .build())
                 .toList();
@@ -158,7 +180,8 @@ public final class TransactionCoordinator implements Behaviour {
             AddPartitionsToTxnTopic topic,
             int partition,
             KafkaError general,
-            boolean allExist) {
+            boolean allExist,
+            Caller caller) {
         KafkaError error = general;
         if (error == KafkaError.NONE && !allExist) {
             error = exists(topic.name(), partition)
@@ -176,7 +199,7 @@ public final class TransactionCoordinator implements Behaviour {
         }
         return new AddPartitionsToTxnResponse_AddPartitionsToTxnPartitionResultBuilder()
                 .partitionIndex(partition)
-                .partitionErrorCode(error.code())
+                .partitionErrorCode(code(error, caller))
                 .build();
     }
 
@@ -186,7 +209,9 @@ public final class TransactionCoordinator implements Behaviour {
             error = transactions.admit(
                     request.transactionalId(), request.producerId(), request.producerEpoch(), request.groupId(), true);
         }
-        return new AddOffsetsToTxnResponseBuilder().errorCode(error.code()).build();
+        return new AddOffsetsToTxnResponseBuilder()
+                .errorCode(code(error, caller))
+                .build();
     }
 
     private EndTxnResponse end(EndTxnRequest request, Caller caller) {
@@ -194,23 +219,23 @@ public final class TransactionCoordinator implements Behaviour {
         if (error != KafkaError.NONE) {
             return new EndTxnResponseBuilder().errorCode(error.code()).build();
         }
-        boolean bumpsEpochs = caller.version() >= FIRST_THAT_BUMPS_EPOCHS;
+
         return transactions
                 .find(request.transactionalId())
-                .map(transaction -> end(transaction, request, bumpsEpochs))
+                .map(transaction -> end(transaction, request, caller))
                 .orElseGet(() -> new EndTxnResponseBuilder()
                         .errorCode(KafkaError.INVALID_PRODUCER_ID_MAPPING.code())
                         .build());
     }
 
-    private EndTxnResponse end(Transaction transaction, EndTxnRequest request, boolean bumpsEpochs) {
+    private EndTxnResponse end(Transaction transaction, EndTxnRequest request, Caller caller) {
+        boolean bumpsEpochs = caller.version() >= FIRST_THAT_BUMPS_EPOCHS;
         Transaction.Ending ending =
                 transaction.ending(request.producerId(), request.producerEpoch(), request.committed(), bumpsEpochs);
         if (ending.isDue()) {
             transactions.tell(transaction.end(request.committed(), bumpsEpochs));
         }
-        EndTxnResponseBuilder response =
-                new EndTxnResponseBuilder().errorCode(ending.error().code());
+        EndTxnResponseBuilder response = new EndTxnResponseBuilder().errorCode(code(ending.error(), caller));
         if (ending.error() == KafkaError.NONE) {
             response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
         }

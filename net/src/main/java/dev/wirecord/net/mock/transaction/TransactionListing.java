@@ -18,15 +18,28 @@ import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Lists and describes transactions (KIP-664). */
 public final class TransactionListing implements Behaviour {
+
+    private static final Set<String> STATES = Set.of(
+            "Empty",
+            "Ongoing",
+            "PrepareCommit",
+            "PrepareAbort",
+            "CompleteCommit",
+            "CompleteAbort",
+            "Dead",
+            "PrepareEpochFence");
 
     private final Cluster cluster;
     private final Clock clock;
@@ -59,6 +72,9 @@ public final class TransactionListing implements Behaviour {
     private TransactionState describe(String id, Caller caller) {
         DescribeTransactionsResponse_TransactionStateBuilder state =
                 new DescribeTransactionsResponse_TransactionStateBuilder().transactionalId(id);
+        if (id.isEmpty()) {
+            return state.errorCode(KafkaError.INVALID_REQUEST.code()).build();
+        }
         if (!cluster.isCoordinator(caller.broker(), Coordination.TRANSACTION, id)) {
             return state.errorCode(KafkaError.NOT_COORDINATOR.code()).build();
         }
@@ -91,8 +107,12 @@ public final class TransactionListing implements Behaviour {
     private ListTransactionsResponse list(ListTransactionsRequest request, Caller caller) {
         Optional<Pattern> ids = Optional.ofNullable(request.transactionalIdPattern())
                 .filter(pattern -> !pattern.isEmpty())
-                .map(Pattern::compile);
+                .map(TransactionListing::compile);
         return new ListTransactionsResponseBuilder()
+                .unknownStateFilters(request.stateFilters().stream()
+                        .filter(state -> !STATES.contains(state))
+                        .distinct()
+                        .toList())
                 .transactionStates(transactions.ids().stream()
                         .filter(id -> ids.map(pattern -> pattern.matcher(id).matches())
                                 .orElse(true))
@@ -108,6 +128,14 @@ public final class TransactionListing implements Behaviour {
                                 .stream())
                         .toList())
                 .build();
+    }
+
+    private static Pattern compile(String regex) {
+        try {
+            return Pattern.compile(regex);
+        } catch (PatternSyntaxException e) {
+            throw new Refusal(KafkaError.INVALID_REGULAR_EXPRESSION, e.getDescription());
+        }
     }
 
     private boolean isWanted(Transaction transaction, ListTransactionsRequest request) {

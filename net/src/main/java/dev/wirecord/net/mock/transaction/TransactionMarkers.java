@@ -71,6 +71,12 @@ public final class TransactionMarkers implements Behaviour {
         if (error != KafkaError.NONE) {
             return error;
         }
+        if (partition.orElseThrow().log().producers().stream()
+                .anyMatch(producer -> producer.id() == marker.producerId()
+                        && producer.epoch() <= marker.producerEpoch()
+                        && producer.coordinatorEpoch() > marker.coordinatorEpoch())) {
+            return KafkaError.TRANSACTION_COORDINATOR_FENCED;
+        }
         try {
             partition
                     .orElseThrow()
