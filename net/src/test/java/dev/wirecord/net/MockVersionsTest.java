@@ -242,6 +242,31 @@ class MockVersionsTest {
         }
     }
 
+    /** The expected values are those of KRaftMetadataCache in Kafka's source. */
+    @Test
+    void onlyMetadataV0ReportsAnOfflineReplicaAsAnError() throws IOException {
+        kafka.topic("old").create(1);
+        kafka.stopBroker(2);
+
+        var v0 = ((MetadataResponse)
+                        ask(0, new MetadataRequestBuilder().topics(List.of()).build()))
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0);
+        var v1 = ((MetadataResponse)
+                        ask(1, new MetadataRequestBuilder().topics(null).build()))
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0);
+
+        assertEquals(KafkaError.REPLICA_NOT_AVAILABLE.code(), v0.errorCode());
+        assertEquals(List.of(1), v0.replicaNodes());
+        assertEquals(KafkaError.NONE.code(), v1.errorCode());
+        assertEquals(List.of(1, 2), v1.replicaNodes());
+    }
+
     @Test
     void transactionsWorkInEveryVersion() throws IOException {
         kafka.topic("old").create(1);

@@ -100,8 +100,12 @@ public final class PartitionListing implements Behaviour {
 
     private PartitionResponse describeProducers(String topic, int index, Caller caller) {
         Optional<Partition> partition = topics.find(topic).flatMap(found -> found.partition(index));
-        KafkaError error =
-                partition.map(found -> found.check(caller.broker(), -1)).orElse(KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
+        KafkaError error = partition
+                .map(found -> found.check(caller.broker(), -1))
+                .orElse(
+                        TopicNames.isValid(topic)
+                                ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION
+                                : KafkaError.INVALID_TOPIC_EXCEPTION);
         return new DescribeProducersResponse_PartitionResponseBuilder()
                 .partitionIndex(index)
                 .errorCode(error.code())

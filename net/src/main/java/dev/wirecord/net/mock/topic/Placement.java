@@ -52,14 +52,14 @@ public final class Placement {
      * @throws Refusal when there are not as many brokers, or it would have no partitions
      */
     List<List<Integer>> spread(int count, int replicas) {
-        if (count == 0 || count < DEFAULT) {
-            throw new Refusal(KafkaError.INVALID_PARTITIONS, "A topic has at least 1 partition.");
-        }
         int brokers = cluster.brokers().size();
         if (replicas == 0 || replicas < DEFAULT || replicas > brokers) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICATION_FACTOR,
                     "The cluster has " + brokers + " brokers, so there cannot be " + replicas + " replicas.");
+        }
+        if (count == 0 || count < DEFAULT) {
+            throw new Refusal(KafkaError.INVALID_PARTITIONS, "A topic has at least 1 partition.");
         }
         return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }

@@ -42,6 +42,7 @@ public final class Reassignments implements Behaviour {
 
     private AlterPartitionReassignmentsResponse alter(AlterPartitionReassignmentsRequest request, Caller caller) {
         return new AlterPartitionReassignmentsResponseBuilder()
+                .allowReplicationFactorChange(request.allowReplicationFactorChange())
                 .errorMessage(null)
                 .responses(request.topics().stream()
                         .map(topic -> new AlterPartitionReassignmentsResponse_ReassignableTopicResponseBuilder()
@@ -73,6 +74,7 @@ public final class Reassignments implements Behaviour {
                                 .map(topic -> new AlterReplicaLogDirsResponse_AlterReplicaLogDirTopicResultBuilder()
                                         .topicName(topic.name())
                                         .partitions(topic.partitions().stream()
+                                                .distinct()
                                                 .map(partition -> moveFolder(folder.path(), topic.name(), partition))
                                                 .toList())
                                         .build()))

@@ -11,6 +11,9 @@ import java.util.UUID;
 /** A topic, its configuration and its partitions. */
 public final class Topic {
 
+    /** The name of the controllers' metadata log, which is not a topic that clients can use. */
+    public static final String METADATA_LOG = "__cluster_metadata";
+
     private final String name;
     private final UUID id = UUID.randomUUID();
     private Map<String, String> options;
@@ -24,6 +27,13 @@ public final class Topic {
         this.inherited = inherited;
         this.settings = settings(options, inherited);
         this.partitions = List.copyOf(partitions);
+    }
+
+    /** Returns whether a name is that of one of Kafka's internal topics, which clients cannot write to. */
+    public static boolean isInternal(String name) {
+        return name.equals("__consumer_offsets")
+                || name.equals("__transaction_state")
+                || name.equals("__share_group_state");
     }
 
     /** Its name, which another topic may have had before it. */
@@ -62,6 +72,12 @@ public final class Topic {
     /** What its configuration says about its logs. */
     public LogSettings settings() {
         return settings;
+    }
+
+    /** Returns whether compaction is its only cleanup policy. */
+    public boolean isOnlyCompacted() {
+        String policy = options.getOrDefault("cleanup.policy", inherited.getOrDefault("cleanup.policy", "delete"));
+        return settings.isCompacted() && !policy.contains("delete");
     }
 
     /** Its partitions, by their numbers. */

@@ -18,15 +18,10 @@ import dev.wirecord.kafka.CreateTopicsResponseBuilder;
 import dev.wirecord.kafka.CreateTopicsResponse_CreatableTopicConfigsBuilder;
 import dev.wirecord.kafka.CreateTopicsResponse_CreatableTopicResultBuilder;
 import dev.wirecord.kafka.DeleteTopicsRequest;
-import dev.wirecord.kafka.DeleteTopicsRequest.DeleteTopicState;
-import dev.wirecord.kafka.DeleteTopicsRequest_DeleteTopicStateBuilder;
-import dev.wirecord.kafka.DeleteTopicsResponse;
-import dev.wirecord.kafka.DeleteTopicsResponse.DeletableTopicResult;
-import dev.wirecord.kafka.DeleteTopicsResponseBuilder;
-import dev.wirecord.kafka.DeleteTopicsResponse_DeletableTopicResultBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.config.ResourceType;
 import dev.wirecord.net.mock.config.Setting;
@@ -34,13 +29,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.UUID;
 
 /** Creates and deletes topics, and adds partitions to them. */
 public final class TopicAdmin implements Behaviour {
 
-    private static final int FIRST_DELETION_BY_ID = 6;
+    /** The most partitions that Kafka's controller creates for one request. */
+    private static final int MAX_NEW_PARTITIONS = 10_000;
 
     private final Topics topics;
     private final Placement placement;
@@ -54,7 +50,7 @@ public final class TopicAdmin implements Behaviour {
     @Override
     public void serve(Apis apis) {
         apis.answer(CreateTopicsRequest.class, this::create)
-                .answer(DeleteTopicsRequest.class, this::delete)
+                .answer(DeleteTopicsRequest.class, (request, caller) -> TopicDeletion.delete(topics, request))
                 .answer(CreatePartitionsRequest.class, this::grow);
     }
 
@@ -64,26 +60,54 @@ public final class TopicAdmin implements Behaviour {
     }
 
     private CreateTopicsResponse create(CreateTopicsRequest request, Caller caller) {
+        Set<String> duplicates = Duplicates.keys(request.topics(), CreatableTopic::name);
+        long partitions = request.topics().stream()
+                .mapToLong(topic ->
+                        Math.max(topic.numPartitions(), topic.assignments().size()))
+                .sum();
         return new CreateTopicsResponseBuilder()
-                .topics(request.topics().stream()
-                        .map(topic -> create(topic, request.validateOnly()))
+                .topics(Duplicates.keepLast(request.topics(), CreatableTopic::name).stream()
+                        .map(topic -> create(topic, duplicates, partitions, request.validateOnly()))
                         .toList())
                 .build();
     }
 
-    private CreatableTopicResult create(CreatableTopic asked, boolean isTrial) {
+    private static void requireUnique(String topic, Set<String> duplicates) {
+        if (duplicates.contains(topic)) {
+            throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate topic in the request: " + topic);
+        }
+    }
+
+    private static void requireWithinLimit(long partitions) {
+        if (partitions > MAX_NEW_PARTITIONS) {
+            throw new Refusal(
+                    KafkaError.POLICY_VIOLATION,
+                    "a request can create at most " + MAX_NEW_PARTITIONS + " partitions, but has " + partitions);
+        }
+    }
+
+    private CreatableTopicResult create(
+            CreatableTopic asked, Set<String> duplicates, long requestedPartitions, boolean isTrial) {
         CreateTopicsResponse_CreatableTopicResultBuilder result = new CreateTopicsResponse_CreatableTopicResultBuilder()
                 .name(asked.name())
                 .errorMessage(null);
         try {
-            TopicNames.requireNew(asked.name(), topics);
-            List<List<Integer>> replicas = replicas(asked);
-            Map<String, String> options = options(asked);
-            if (!isTrial) {
-                result.topicId(topics.create(asked.name(), replicas, options).id());
-            } else if (topics.find(asked.name()).isPresent()) {
-                throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic of that name already.");
+            requireUnique(asked.name(), duplicates);
+            if (asked.name().equals(Topic.METADATA_LOG)) {
+                throw new Refusal(KafkaError.INVALID_REQUEST, Topic.METADATA_LOG + " is reserved for the controllers");
             }
+            requireWithinLimit(requestedPartitions);
+            TopicNames.requireNew(asked.name(), topics);
+            if (topics.find(asked.name()).isPresent()) {
+                throw new Refusal(
+                        KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic \"" + asked.name() + "\" already.");
+            }
+            Map<String, String> options = options(asked);
+            List<List<Integer>> replicas = replicas(asked);
+            result.topicId(
+                    isTrial
+                            ? UUID.randomUUID()
+                            : topics.create(asked.name(), replicas, options).id());
             return result.numPartitions(replicas.size())
                     .replicationFactor((short) replicas.get(0).size())
                     .configs(TopicOptions.ALL.all().stream()
@@ -105,6 +129,11 @@ public final class TopicAdmin implements Behaviour {
     private List<List<Integer>> replicas(CreatableTopic asked) {
         if (asked.assignments().isEmpty()) {
             return placement.spread(asked.numPartitions(), asked.replicationFactor());
+        }
+        if (asked.numPartitions() != Placement.DEFAULT || asked.replicationFactor() != Placement.DEFAULT) {
+            throw new Refusal(
+                    KafkaError.INVALID_REQUEST,
+                    "the partition count and replication factor must be -1 if replicas are assigned manually");
         }
         List<CreatableReplicaAssignment> ordered = asked.assignments().stream()
                 .sorted(Comparator.comparingInt(CreatableReplicaAssignment::partitionIndex))
@@ -133,42 +162,20 @@ public final class TopicAdmin implements Behaviour {
         return options;
     }
 
-    private DeleteTopicsResponse delete(DeleteTopicsRequest request, Caller caller) {
-        Stream<DeleteTopicState> asked = caller.version() >= FIRST_DELETION_BY_ID
-                ? request.topics().stream()
-                : request.topicNames().stream()
-                        .map(name -> new DeleteTopicsRequest_DeleteTopicStateBuilder()
-                                .name(name)
-                                .build());
-        return new DeleteTopicsResponseBuilder()
-                .responses(asked.map(this::delete).toList())
-                .build();
-    }
-
-    private DeletableTopicResult delete(DeleteTopicState asked) {
-        boolean isByName = asked.name() != null;
-        Optional<Topic> topic = isByName ? topics.find(asked.name()) : topics.find(asked.topicId());
-        topic.ifPresent(topics::delete);
-        KafkaError missing = isByName ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION : KafkaError.UNKNOWN_TOPIC_ID;
-        return new DeleteTopicsResponse_DeletableTopicResultBuilder()
-                .name(topic.map(Topic::name).orElse(asked.name()))
-                .topicId(topic.map(Topic::id).orElse(asked.topicId()))
-                .errorCode((topic.isPresent() ? KafkaError.NONE : missing).code())
-                .build();
-    }
-
     private CreatePartitionsResponse grow(CreatePartitionsRequest request, Caller caller) {
+        Set<String> duplicates = Duplicates.keys(request.topics(), CreatePartitionsTopic::name);
         return new CreatePartitionsResponseBuilder()
-                .results(request.topics().stream()
-                        .map(topic -> grow(topic, request.validateOnly()))
+                .results(Duplicates.keepLast(request.topics(), CreatePartitionsTopic::name).stream()
+                        .map(topic -> grow(topic, duplicates, request.validateOnly()))
                         .toList())
                 .build();
     }
 
-    private CreatePartitionsTopicResult grow(CreatePartitionsTopic asked, boolean isTrial) {
+    private CreatePartitionsTopicResult grow(CreatePartitionsTopic asked, Set<String> duplicates, boolean isTrial) {
         CreatePartitionsResponse_CreatePartitionsTopicResultBuilder result =
                 new CreatePartitionsResponse_CreatePartitionsTopicResultBuilder().name(asked.name());
         try {
+            requireUnique(asked.name(), duplicates);
             Topic topic = topics.find(asked.name())
                     .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "There is no such topic."));
             List<List<Integer>> replicas = newReplicas(topic, asked);
@@ -185,11 +192,12 @@ public final class TopicAdmin implements Behaviour {
 
     private List<List<Integer>> newReplicas(Topic topic, CreatePartitionsTopic asked) {
         int before = topic.partitions().size();
-        int more = asked.count() - before;
+        int more = Math.max(0, asked.count()) - before;
         if (more <= 0) {
             throw new Refusal(
                     KafkaError.INVALID_PARTITIONS, "The topic has " + before + " partitions, and can only get more.");
         }
+        requireWithinLimit(more);
         if (asked.assignments() == null) {
             return placement.spread(
                     before, more, topic.partitions().get(0).replicas().size());

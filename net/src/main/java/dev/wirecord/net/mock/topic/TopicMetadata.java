@@ -20,6 +20,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.Operations;
 import dev.wirecord.net.mock.Refusal;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
 public final class TopicMetadata implements Behaviour {
 
     private static final int FIRST_WITH_TOPIC_IDS = 12;
+    private static final byte BROKER_ENDPOINT = 1;
+    private static final byte CONTROLLER_ENDPOINT = 2;
 
     private final Cluster cluster;
     private final Topics topics;
@@ -74,7 +77,7 @@ public final class TopicMetadata implements Behaviour {
                 || (caller.version() == 0 && request.topics().isEmpty());
         Stream<MetadataResponseTopic> found = wantsAll
                 ? topics.all().stream().map(topic -> describe(topic, request))
-                : request.topics().stream().map(topic -> describe(topic, request, caller));
+                : requested(request, caller).stream().map(topic -> describe(topic, request));
         List<MetadataResponseTopic> described = found.toList();
         if (delaysAutoCreation && request.allowAutoTopicCreation()) {
             described.stream()
@@ -85,9 +88,31 @@ public final class TopicMetadata implements Behaviour {
                 .clusterId(cluster.id())
                 .controllerId(controller())
                 .brokers(cluster.running().stream().map(TopicMetadata::broker).toList())
-                .topics(described)
+                .topics(
+                        caller.version() == 0
+                                ? described.stream()
+                                        .map(TopicMetadata::withoutOfflineReplicas)
+                                        .toList()
+                                : described)
                 .clusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_ASKED)
+                .build();
+    }
+
+    /** Converts a topic for Metadata v0, whose clients expect every replica to be among the brokers of the response. */
+    private static MetadataResponseTopic withoutOfflineReplicas(MetadataResponseTopic topic) {
+        return MetadataResponse_MetadataResponseTopicBuilder.from(topic)
+                .partitions(topic.partitions().stream()
+                        .map(partition -> partition.offlineReplicas().isEmpty()
+                                ? partition
+                                : MetadataResponse_MetadataResponsePartitionBuilder.from(partition)
+                                        .errorCode(
+                                                partition.errorCode() == 0
+                                                        ? KafkaError.REPLICA_NOT_AVAILABLE.code()
+                                                        : partition.errorCode())
+                                        .replicaNodes(partition.isrNodes())
+                                        .build())
+                        .toList())
                 .build();
     }
 
@@ -104,12 +129,25 @@ public final class TopicMetadata implements Behaviour {
                 .build();
     }
 
-    private MetadataResponseTopic describe(MetadataRequestTopic asked, MetadataRequest request, Caller caller) {
-        boolean isById = !Uuids.ZERO.equals(asked.topicId());
-        if (caller.version() < FIRST_WITH_TOPIC_IDS && (asked.name() == null || isById)) {
+    /** Returns each requested topic once. If any has an id, Kafka ignores those with only a name. */
+    private static List<MetadataRequestTopic> requested(MetadataRequest request, Caller caller) {
+        List<MetadataRequestTopic> byId =
+                request.topics().stream().filter(TopicMetadata::hasId).toList();
+        if (caller.version() < FIRST_WITH_TOPIC_IDS
+                && (!byId.isEmpty() || request.topics().stream().anyMatch(topic -> topic.name() == null))) {
             throw new Refusal(KafkaError.INVALID_REQUEST, "This version asks for topics by their names.");
         }
-        if (isById) {
+        return byId.isEmpty()
+                ? Duplicates.keepLast(request.topics(), MetadataRequestTopic::name)
+                : Duplicates.keepLast(byId, MetadataRequestTopic::topicId);
+    }
+
+    private static boolean hasId(MetadataRequestTopic topic) {
+        return !Uuids.ZERO.equals(topic.topicId());
+    }
+
+    private MetadataResponseTopic describe(MetadataRequestTopic asked, MetadataRequest request) {
+        if (hasId(asked)) {
             return topics.find(asked.topicId())
                     .map(topic -> describe(topic, request))
                     .orElseGet(() -> new MetadataResponse_MetadataResponseTopicBuilder()
@@ -123,6 +161,8 @@ public final class TopicMetadata implements Behaviour {
                 .orElseGet(() -> new MetadataResponse_MetadataResponseTopicBuilder()
                         .errorCode(missing(asked.name()).code())
                         .name(asked.name())
+                        .isInternal(Topic.isInternal(asked.name()))
+                        .topicAuthorizedOperations(operations(request))
                         .build());
     }
 
@@ -141,10 +181,14 @@ public final class TopicMetadata implements Behaviour {
         return new MetadataResponse_MetadataResponseTopicBuilder()
                 .name(topic.name())
                 .topicId(topic.id())
+                .isInternal(Topic.isInternal(topic.name()))
                 .partitions(topic.partitions().stream().map(this::describe).toList())
-                .topicAuthorizedOperations(
-                        request.includeTopicAuthorizedOperations() ? Operations.ON_TOPIC : Operations.NOT_ASKED)
+                .topicAuthorizedOperations(operations(request))
                 .build();
+    }
+
+    private static int operations(MetadataRequest request) {
+        return request.includeTopicAuthorizedOperations() ? Operations.ON_TOPIC : Operations.NOT_ASKED;
     }
 
     private MetadataResponsePartition describe(Partition partition) {
@@ -165,6 +209,13 @@ public final class TopicMetadata implements Behaviour {
     }
 
     private DescribeClusterResponse describe(DescribeClusterRequest request, Caller caller) {
+        if (request.endpointType() != BROKER_ENDPOINT) {
+            throw new Refusal(
+                    request.endpointType() == CONTROLLER_ENDPOINT
+                            ? KafkaError.MISMATCHED_ENDPOINT_TYPE
+                            : KafkaError.UNSUPPORTED_ENDPOINT_TYPE,
+                    "endpoint type must be 1 (broker), but was " + request.endpointType());
+        }
         return new DescribeClusterResponseBuilder()
                 .clusterId(cluster.id())
                 .controllerId(controller())

@@ -15,6 +15,7 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Operations;
+import dev.wirecord.net.mock.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,14 +46,24 @@ public final class TopicPages implements Behaviour {
     private DescribeTopicPartitionsResponse describe(DescribeTopicPartitionsRequest request, Caller caller) {
         boolean hasCursor = request.cursor() != null;
         String first = hasCursor ? request.cursor().topicName() : "";
+        if (hasCursor && request.cursor().partitionIndex() < 0) {
+            throw new Refusal(KafkaError.INVALID_REQUEST, "the cursor's partition index must not be negative");
+        }
+        if (hasCursor
+                && !request.topics().isEmpty()
+                && request.topics().stream().noneMatch(topic -> topic.name().equals(first))) {
+            throw new Refusal(KafkaError.INVALID_REQUEST, "the cursor's topic must be one of the requested topics");
+        }
         Stream<String> asked = request.topics().isEmpty()
                 ? topics.all().stream().map(Topic::name)
                 : request.topics().stream().map(TopicRequest::name);
         List<DescribeTopicPartitionsResponseTopic> described = new ArrayList<>();
         DescribeTopicPartitionsResponseBuilder response = new DescribeTopicPartitionsResponseBuilder();
         int room = Math.max(1, Math.min(request.responsePartitionLimit(), MOST_PARTITIONS));
-        for (String name :
-                asked.filter(each -> each.compareTo(first) >= 0).sorted().toList()) {
+        for (String name : asked.filter(each -> each.compareTo(first) >= 0)
+                .distinct()
+                .sorted()
+                .toList()) {
             int from = hasCursor && name.equals(first) ? request.cursor().partitionIndex() : 0;
             int count =
                     topics.find(name).map(topic -> topic.partitions().size()).orElse(0);
@@ -77,6 +88,7 @@ public final class TopicPages implements Behaviour {
                 .map(topic -> new DescribeTopicPartitionsResponse_DescribeTopicPartitionsResponseTopicBuilder()
                         .name(name)
                         .topicId(topic.id())
+                        .isInternal(Topic.isInternal(name))
                         .topicAuthorizedOperations(Operations.ON_TOPIC)
                         .partitions(topic.partitions().stream()
                                 .filter(partition -> partition.index() >= from && partition.index() < end)
@@ -85,6 +97,7 @@ public final class TopicPages implements Behaviour {
                         .build())
                 .orElseGet(() -> new DescribeTopicPartitionsResponse_DescribeTopicPartitionsResponseTopicBuilder()
                         .name(name)
+                        .topicAuthorizedOperations(Operations.ON_TOPIC)
                         .errorCode((TopicNames.isValid(name)
                                         ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION
                                         : KafkaError.INVALID_TOPIC_EXCEPTION)
