@@ -3,7 +3,7 @@ package dev.wirecord.net.mock;
 import dev.wirecord.conversation.KafkaError;
 
 /** A request, or a part of one, that a broker does not accept. One that leaves its behaviour fails the request as a whole. */
-public final class Refusal extends RuntimeException {
+public class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 

@@ -53,6 +53,10 @@ final class FetchSession {
         return KafkaError.NONE;
     }
 
+    boolean isEmpty() {
+        return targets.isEmpty();
+    }
+
     /** All partitions that the consumer wants now, those that had records last at the end. */
     List<FetchTarget> targets() {
         return new ArrayList<>(targets.values());
@@ -69,6 +73,9 @@ final class FetchSession {
             targets.remove(key);
             targets.put(key, target);
         }
-        return !now.equals(told.put(key, now)) || failed || hasRecords;
+        return !now.equals(told.put(key, now))
+                || failed
+                || hasRecords
+                || answer.divergingEpoch().epoch() >= 0;
     }
 }

@@ -14,6 +14,7 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ public final class Fetching implements Behaviour {
     private CompletionStage<FetchResponse> fetch(FetchRequest request, Caller caller) {
         FetchSessions known = sessions.computeIfAbsent(caller.broker(), any -> new FetchSessions());
         boolean usesTopicIds = caller.version() >= FIRST_WITH_TOPIC_IDS;
-        List<FetchTarget> named = targets(request);
+        List<FetchTarget> named = Duplicates.keepLast(targets(request), FetchTarget::key);
         if (request.sessionEpoch() <= 0) {
             known.end(request.sessionId());
             Optional<FetchSession> session = request.sessionEpoch() == NO_SESSION
@@ -77,6 +78,10 @@ public final class Fetching implements Behaviour {
         Optional<FetchSession> session = known.find(request.sessionId());
         KafkaError error = session.map(each -> each.proceed(request, usesTopicIds, named))
                 .orElse(KafkaError.FETCH_SESSION_ID_NOT_FOUND);
+        if (error == KafkaError.NONE && session.orElseThrow().isEmpty()) {
+            known.end(request.sessionId());
+            return fetch(request, caller, List.of(), Optional.empty());
+        }
         return error == KafkaError.NONE
                 ? fetch(request, caller, session.orElseThrow().targets(), session)
                 : CompletableFuture.completedFuture(

@@ -3,6 +3,7 @@ package dev.wirecord.net.mock.data;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.DeleteRecordsRequest;
 import dev.wirecord.kafka.DeleteRecordsRequest.DeleteRecordsPartition;
+import dev.wirecord.kafka.DeleteRecordsRequest.DeleteRecordsTopic;
 import dev.wirecord.kafka.DeleteRecordsResponse;
 import dev.wirecord.kafka.DeleteRecordsResponse.DeleteRecordsPartitionResult;
 import dev.wirecord.kafka.DeleteRecordsResponseBuilder;
@@ -26,13 +27,17 @@ import dev.wirecord.kafka.OffsetForLeaderEpochResponse_OffsetForLeaderTopicResul
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.log.FoundOffset;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.topic.Partition;
+import dev.wirecord.net.mock.topic.Topic;
 import dev.wirecord.net.mock.topic.Topics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Looks up where partitions begin and end and what was written when, and moves their beginning. */
 public final class OffsetLookup implements Behaviour {
@@ -76,21 +81,34 @@ public final class OffsetLookup implements Behaviour {
 
     private ListOffsetsResponse list(ListOffsetsRequest request, Caller caller) {
         return new ListOffsetsResponseBuilder()
-                .topics(request.topics().stream()
-                        .map(topic -> new ListOffsetsResponse_ListOffsetsTopicResponseBuilder()
-                                .name(topic.name())
-                                .partitions(topic.partitions().stream()
-                                        .map(partition -> list(topic, partition, caller, request.isolationLevel() == 1))
-                                        .toList())
-                                .build())
-                        .toList())
+                .topics(
+                        Duplicates.mergeTopics(request.topics(), ListOffsetsTopic::name, ListOffsetsTopic::partitions)
+                                .entrySet()
+                                .stream()
+                                .map(topic -> new ListOffsetsResponse_ListOffsetsTopicResponseBuilder()
+                                        .name(topic.getKey())
+                                        .partitions(list(
+                                                topic.getKey(),
+                                                topic.getValue(),
+                                                caller,
+                                                request.isolationLevel() == 1))
+                                        .build())
+                                .toList())
                 .build();
     }
 
+    private List<ListOffsetsPartitionResponse> list(
+            String topic, List<ListOffsetsPartition> partitions, Caller caller, boolean isCommitted) {
+        Set<Integer> duplicates = Duplicates.keys(partitions, ListOffsetsPartition::partitionIndex);
+        return Duplicates.keepLast(partitions, ListOffsetsPartition::partitionIndex).stream()
+                .map(asked -> list(topic, asked, duplicates.contains(asked.partitionIndex()), caller, isCommitted))
+                .toList();
+    }
+
     private ListOffsetsPartitionResponse list(
-            ListOffsetsTopic topic, ListOffsetsPartition asked, Caller caller, boolean isCommitted) {
-        Optional<Partition> partition = find(topic.name(), asked.partitionIndex());
-        KafkaError error = isTwice(topic, asked.partitionIndex())
+            String topic, ListOffsetsPartition asked, boolean isDuplicate, Caller caller, boolean isCommitted) {
+        Optional<Partition> partition = find(topic, asked.partitionIndex());
+        KafkaError error = isDuplicate
                 ? KafkaError.INVALID_REQUEST
                 : isTooNew(asked.timestamp(), caller.version())
                         ? KafkaError.UNSUPPORTED_VERSION
@@ -105,13 +123,6 @@ public final class OffsetLookup implements Behaviour {
                 .timestamp(found.timestamp())
                 .leaderEpoch(caller.version() < FIRST_WITH_EPOCHS ? -1 : found.leaderEpoch())
                 .build();
-    }
-
-    private static boolean isTwice(ListOffsetsTopic topic, int partition) {
-        return topic.partitions().stream()
-                        .filter(each -> each.partitionIndex() == partition)
-                        .count()
-                > 1;
     }
 
     private static boolean isTooNew(long timestamp, int version) {
@@ -162,12 +173,17 @@ public final class OffsetLookup implements Behaviour {
 
     private DeleteRecordsResponse delete(DeleteRecordsRequest request, Caller caller) {
         return new DeleteRecordsResponseBuilder()
-                .topics(request.topics().stream()
+                .topics(Duplicates.mergeTopics(
+                                request.topics(), DeleteRecordsTopic::name, DeleteRecordsTopic::partitions)
+                        .entrySet()
+                        .stream()
                         .map(topic -> new DeleteRecordsResponse_DeleteRecordsTopicResultBuilder()
-                                .name(topic.name())
-                                .partitions(topic.partitions().stream()
-                                        .map(partition -> delete(topic.name(), partition, caller))
-                                        .toList())
+                                .name(topic.getKey())
+                                .partitions(
+                                        Duplicates.keepLast(topic.getValue(), DeleteRecordsPartition::partitionIndex)
+                                                .stream()
+                                                .map(partition -> delete(topic.getKey(), partition, caller))
+                                                .toList())
                                 .build())
                         .toList())
                 .build();
@@ -175,7 +191,10 @@ public final class OffsetLookup implements Behaviour {
 
     private DeleteRecordsPartitionResult delete(String topic, DeleteRecordsPartition asked, Caller caller) {
         Optional<Partition> partition = find(topic, asked.partitionIndex());
-        KafkaError error = check(partition, caller, -1);
+        KafkaError error = Topic.isInternal(topic) ? KafkaError.INVALID_TOPIC_EXCEPTION : check(partition, caller, -1);
+        if (error == KafkaError.NONE && topics.find(topic).orElseThrow().isOnlyCompacted()) {
+            error = KafkaError.POLICY_VIOLATION;
+        }
         OptionalLong start = error == KafkaError.NONE
                 ? partition.orElseThrow().log().deleteBefore(asked.offset())
                 : OptionalLong.of(-1);

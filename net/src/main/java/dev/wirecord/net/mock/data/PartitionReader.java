@@ -3,14 +3,18 @@ package dev.wirecord.net.mock.data;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.FetchResponse.PartitionData;
 import dev.wirecord.kafka.FetchResponse_AbortedTransactionBuilder;
+import dev.wirecord.kafka.FetchResponse_EpochEndOffsetBuilder;
 import dev.wirecord.kafka.FetchResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.log.FoundOffset;
+import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Slice;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
 import dev.wirecord.record.Records;
 import dev.wirecord.type.Uuids;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads single partitions for one fetch, as a broker sees them. */
@@ -42,7 +46,9 @@ final class PartitionReader {
     /** How many bytes there are to read, or -1 when there is an error to tell. */
     long available(FetchTarget target) {
         Optional<Partition> partition = find(target);
-        if (partition.isEmpty() || check(partition.get(), target) != KafkaError.NONE) {
+        if (partition.isEmpty()
+                || check(partition.get(), target) != KafkaError.NONE
+                || divergence(partition.get().log(), target).isPresent()) {
             return -1;
         }
         long offset = target.partition().fetchOffset();
@@ -67,11 +73,16 @@ final class PartitionReader {
             boolean isById = !Uuids.ZERO.equals(target.topicId())
                     && topics.find(target.topicId()).isEmpty();
             return failure(target, isById ? KafkaError.UNKNOWN_TOPIC_ID : KafkaError.UNKNOWN_TOPIC_OR_PARTITION)
+                    .abortedTransactions(List.of())
                     .build();
         }
         KafkaError error = check(partition.get(), target);
         if (error != KafkaError.NONE) {
             return moved(target, partition.get().leader(), error);
+        }
+        Optional<PartitionData> divergence = divergence(partition.get().log(), target);
+        if (divergence.isPresent()) {
+            return divergence.get();
         }
         int most = Math.min(room, target.partition().partitionMaxBytes());
         return partition
@@ -82,9 +93,34 @@ final class PartitionReader {
                 .orElseGet(() -> failure(target, KafkaError.OFFSET_OUT_OF_RANGE).build());
     }
 
+    /** Returns the response for a client whose last fetched epoch does not match the log (KIP-595). */
+    private static Optional<PartitionData> divergence(PartitionLog log, FetchTarget target) {
+        int epoch = target.partition().lastFetchedEpoch();
+        if (epoch < 0) {
+            return Optional.empty();
+        }
+        long offset = target.partition().fetchOffset();
+        FoundOffset end = log.endOfEpoch(epoch);
+        if (end.offset() < 0 || offset < log.startOffset()) {
+            return Optional.of(failure(target, KafkaError.OFFSET_OUT_OF_RANGE).build());
+        }
+        if (end.leaderEpoch() >= epoch && end.offset() >= offset) {
+            return Optional.empty();
+        }
+        return Optional.of(failure(target, KafkaError.NONE)
+                .highWatermark(log.endOffset())
+                .lastStableOffset(log.stableEnd())
+                .logStartOffset(log.startOffset())
+                .divergingEpoch(new FetchResponse_EpochEndOffsetBuilder()
+                        .epoch(end.leaderEpoch())
+                        .endOffset(end.offset())
+                        .build())
+                .build());
+    }
+
     private PartitionData moved(FetchTarget target, Partition.Leader leader, KafkaError error) {
         FetchResponse_PartitionDataBuilder response = failure(target, error);
-        return caller.version() < FIRST_WITH_LEADERS
+        return caller.version() < FIRST_WITH_LEADERS || error == KafkaError.UNKNOWN_LEADER_EPOCH
                 ? response.build()
                 : response.currentLeader(new FetchResponse_LeaderIdAndEpochBuilder()
                                 .leaderId(leader.broker())
@@ -117,6 +153,7 @@ final class PartitionReader {
                 .partitionIndex(target.partition().partition())
                 .errorCode(error.code())
                 .highWatermark(-1)
+                .abortedTransactions(null)
                 .records(Records.EMPTY);
     }
 }

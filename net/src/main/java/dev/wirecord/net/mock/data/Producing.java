@@ -4,12 +4,12 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ProduceRequest.PartitionProduceData;
-import dev.wirecord.kafka.ProduceRequest.TopicProduceData;
 import dev.wirecord.kafka.ProduceResponse;
 import dev.wirecord.kafka.ProduceResponse.NodeEndpoint;
 import dev.wirecord.kafka.ProduceResponse.PartitionProduceResponse;
 import dev.wirecord.kafka.ProduceResponse.TopicProduceResponse;
 import dev.wirecord.kafka.ProduceResponseBuilder;
+import dev.wirecord.kafka.ProduceResponse_BatchIndexAndErrorMessageBuilder;
 import dev.wirecord.kafka.ProduceResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.ProduceResponse_NodeEndpointBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
@@ -19,8 +19,12 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.log.Append;
+import dev.wirecord.net.mock.log.BatchCheck;
+import dev.wirecord.net.mock.log.InvalidRecords;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topic;
 import dev.wirecord.net.mock.topic.Topics;
@@ -30,6 +34,7 @@ import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Takes records from producers. All replicas have them at once, so that every kind of acknowledgement is the same. */
@@ -44,10 +49,14 @@ public final class Producing implements Behaviour {
     /** From here on, answers say who leads instead (KIP-951). */
     private static final int FIRST_WITH_LEADERS = 10;
 
+    private static final int FIRST_WITH_ABORTABLE = 11;
     private static final int FIRST_THAT_ADDS_PARTITIONS = 12;
 
     /** Who sends records; without a transactional id, unless it has transactions. */
     private record Writer(Caller caller, int acks, @Nullable String transactionalId) {}
+
+    /** A topic in a request, which has either its name or its id. */
+    private record TopicKey(String name, UUID id) {}
 
     private final Cluster cluster;
     private final Topics topics;
@@ -71,12 +80,14 @@ public final class Producing implements Behaviour {
     public void reset() {}
 
     private ProduceResponse produce(ProduceRequest request, Caller caller) {
-        if (request.acks() < ALL || request.acks() > 1) {
-            throw new Refusal(KafkaError.INVALID_REQUIRED_ACKS, "There are no such acks as " + request.acks() + ".");
-        }
         Writer writer = new Writer(caller, request.acks(), request.transactionalId());
-        List<TopicProduceResponse> responses = request.topicData().stream()
-                .map(topic -> produce(topic, writer))
+        List<TopicProduceResponse> responses = Duplicates.mergeTopics(
+                        request.topicData(),
+                        topic -> new TopicKey(topic.name(), topic.topicId()),
+                        topic -> topic.partitionData())
+                .entrySet()
+                .stream()
+                .map(topic -> produce(topic.getKey(), topic.getValue(), writer))
                 .toList();
         Optional<PartitionProduceResponse> failed = responses.stream()
                 .flatMap(topic -> topic.partitionResponses().stream())
@@ -110,14 +121,18 @@ public final class Producing implements Behaviour {
                 .toList();
     }
 
-    private TopicProduceResponse produce(TopicProduceData data, Writer writer) {
+    private TopicProduceResponse produce(TopicKey key, List<PartitionProduceData> partitions, Writer writer) {
         boolean isById = writer.caller().version() >= FIRST_WITH_TOPIC_IDS;
-        Optional<Topic> topic = isById ? topics.find(data.topicId()) : topics.find(data.name());
-        KafkaError missing = isById ? KafkaError.UNKNOWN_TOPIC_ID : KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
+        Optional<Topic> topic = isById ? topics.find(key.id()) : topics.find(key.name());
+        KafkaError missing = isById
+                ? KafkaError.UNKNOWN_TOPIC_ID
+                : Topic.isInternal(key.name())
+                        ? KafkaError.INVALID_TOPIC_EXCEPTION
+                        : KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
         return new ProduceResponse_TopicProduceResponseBuilder()
-                .name(data.name())
-                .topicId(data.topicId())
-                .partitionResponses(data.partitionData().stream()
+                .name(key.name())
+                .topicId(key.id())
+                .partitionResponses(Duplicates.keepLast(partitions, PartitionProduceData::index).stream()
                         .map(partition -> topic.map(known -> produce(known, partition, writer))
                                 .orElseGet(() ->
                                         failure(partition.index(), missing).build()))
@@ -131,31 +146,68 @@ public final class Producing implements Behaviour {
             return failure(data.index(), KafkaError.UNKNOWN_TOPIC_OR_PARTITION).build();
         }
         Partition partition = found.get();
-        KafkaError error = partition.check(writer.caller().broker(), -1);
-        if (error != KafkaError.NONE) {
-            return moved(partition, error, writer.caller().version());
-        }
         Records records = data.records() == null ? Records.EMPTY : data.records();
         try {
-            requireReplicas(topic, partition, writer.acks());
-            for (RecordBatch batch : records) {
-                requireKnownCompression(batch, writer.caller().version());
-                requireTransaction(batch, writer, topic.name(), data.index());
+            RecordBatch batch = BatchCheck.only(records);
+            requireKnownCompression(batch, writer.caller().version());
+            requireWritable(topic, writer.acks());
+            KafkaError error = partition.check(writer.caller().broker(), -1);
+            if (error != KafkaError.NONE) {
+                return moved(partition, error, writer.caller().version());
             }
-            Append append = partition.log().append(records, topic.settings(), clock.millis());
-            partition.changed();
-            return new ProduceResponse_PartitionProduceResponseBuilder()
-                    .index(data.index())
-                    .baseOffset(append.baseOffset())
-                    .logAppendTimeMs(append.appendTime())
-                    .logStartOffset(append.logStart())
-                    .build();
+            requireTransaction(batch, writer, topic.name(), data.index());
         } catch (Refusal e) {
             return failure(data.index(), e.error()).errorMessage(e.getMessage()).build();
         } catch (CorruptBatchException e) {
             return failure(data.index(), KafkaError.CORRUPT_MESSAGE)
                     .errorMessage(e.getMessage())
                     .build();
+        }
+        return append(topic, partition, records, writer.acks());
+    }
+
+    private PartitionProduceResponse append(Topic topic, Partition partition, Records records, int acks) {
+        try {
+            requireReplicas(topic, partition, acks);
+            Append append = partition.log().append(records, topic.settings(), clock.millis());
+            partition.changed();
+            return new ProduceResponse_PartitionProduceResponseBuilder()
+                    .index(partition.index())
+                    .baseOffset(append.baseOffset())
+                    .logAppendTimeMs(append.appendTime())
+                    .logStartOffset(append.logStart())
+                    .build();
+        } catch (Refusal e) {
+            return rejected(partition, e);
+        } catch (CorruptBatchException e) {
+            return rejected(partition, new Refusal(KafkaError.CORRUPT_MESSAGE, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static PartitionProduceResponse rejected(Partition partition, Refusal refusal) {
+        KafkaError error = refusal.error();
+        boolean hasLogStart = error != KafkaError.CORRUPT_MESSAGE && error != KafkaError.MESSAGE_TOO_LARGE;
+        var response = failure(partition.index(), error)
+                .errorMessage(refusal.getMessage())
+                .logStartOffset(hasLogStart ? partition.log().startOffset() : -1);
+        if (refusal instanceof InvalidRecords invalid) {
+            response.recordErrors(invalid.errors().stream()
+                    .map(record -> new ProduceResponse_BatchIndexAndErrorMessageBuilder()
+                            .batchIndex(record.index())
+                            .batchIndexErrorMessage(record.message())
+                            .build())
+                    .toList());
+        }
+        return response.build();
+    }
+
+    private static void requireWritable(Topic topic, int acks) {
+        if (acks < ALL || acks > 1) {
+            throw new Refusal(KafkaError.INVALID_REQUIRED_ACKS, "acks must be -1, 0 or 1, but was " + acks);
+        }
+        if (Topic.isInternal(topic.name())) {
+            throw new Refusal(
+                    KafkaError.INVALID_TOPIC_EXCEPTION, "cannot produce to the internal topic " + topic.name());
         }
     }
 
@@ -173,7 +225,10 @@ public final class Producing implements Behaviour {
 
     private void requireReplicas(Topic topic, Partition partition, int acks) {
         int inSync = cluster.running(partition.replicas()).size();
-        if (acks == ALL && inSync < topic.settings().minInSync()) {
+        // Kafka caps min.insync.replicas at the replication factor.
+        int required =
+                Math.min(topic.settings().minInSync(), partition.replicas().size());
+        if (acks == ALL && inSync < required) {
             throw new Refusal(
                     KafkaError.NOT_ENOUGH_REPLICAS,
                     inSync + " brokers have the partition, and min.insync.replicas is "
@@ -182,7 +237,7 @@ public final class Producing implements Behaviour {
     }
 
     private static void requireKnownCompression(RecordBatch batch, int version) {
-        if (version < FIRST_WITH_ZSTD && batch.magic() == 2 && batch.compression() == Compression.ZSTD) {
+        if (version < FIRST_WITH_ZSTD && batch.compression() == Compression.ZSTD) {
             throw new Refusal(
                     KafkaError.UNSUPPORTED_COMPRESSION_TYPE,
                     "Zstandard needs version " + FIRST_WITH_ZSTD + " of Produce.");
@@ -199,16 +254,14 @@ public final class Producing implements Behaviour {
         boolean adds = writer.caller().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
                 writer.transactionalId(), batch.producerId(), batch.producerEpoch(), topic, partition, adds);
-        if (error == KafkaError.PRODUCER_FENCED) {
-            throw new Refusal(
-                    KafkaError.INVALID_PRODUCER_EPOCH,
-                    "Another producer has begun with \"" + writer.transactionalId()
-                            + "\", or the transaction took too long.");
-        }
         if (error != KafkaError.NONE) {
             throw new Refusal(
-                    error,
-                    "The batch does not belong to the open transaction of \"" + writer.transactionalId() + "\".");
+                    VersionedErrors.ofVerification(error, writer.caller().version() >= FIRST_WITH_ABORTABLE),
+                    error == KafkaError.PRODUCER_FENCED
+                            ? "Another producer has begun with \"" + writer.transactionalId()
+                                    + "\", or the transaction took too long."
+                            : "The batch does not belong to the open transaction of \"" + writer.transactionalId()
+                                    + "\".");
         }
     }
 

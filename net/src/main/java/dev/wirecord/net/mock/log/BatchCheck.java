@@ -2,20 +2,26 @@ package dev.wirecord.net.mock.log;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.CorruptBatchException;
+import dev.wirecord.error.MissingLibraryException;
 import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.log.InvalidRecords.RecordError;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordCursor;
 import dev.wirecord.record.Records;
+import dev.wirecord.record.TimestampType;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Whether a broker accepts what a producer sent for one partition, before it looks at the producer's other batches. */
-final class BatchCheck {
+public final class BatchCheck {
 
     private BatchCheck() {}
 
-    /** The only batch of a Produce request for one partition. */
-    static RecordBatch only(Records records) {
+    /** Returns the only batch that a Produce request has for one partition. */
+    public static RecordBatch only(Records records) {
         Iterator<RecordBatch> batches = records.iterator();
         try {
             if (!batches.hasNext()) {
@@ -34,7 +40,11 @@ final class BatchCheck {
         }
     }
 
-    static void require(RecordBatch batch, LogSettings settings, long now) {
+    /** Validates a batch, and returns the largest timestamp of its records, which its header need not have. */
+    static long require(RecordBatch batch, LogSettings settings, long now) {
+        if (batch.baseOffset() != 0) {
+            throw invalid("base offset must be 0, but was " + batch.baseOffset());
+        }
         if (batch.sizeInBytes() > settings.maxMessageBytes()) {
             throw new Refusal(
                     KafkaError.MESSAGE_TOO_LARGE,
@@ -47,12 +57,10 @@ final class BatchCheck {
         try {
             batch.requireValid();
             requireProducer(batch);
-            boolean hasTimeLimit = settings.maxBehindMs() < Long.MAX_VALUE && !settings.usesAppendTime();
-            // What is compressed is left alone if possible, as the library for it may be missing here.
-            if (settings.isCompacted() || hasTimeLimit || batch.compression() == Compression.NONE) {
-                requireRecords(batch, settings, now);
+            if (batch.compression() == Compression.NONE || settings.isCompacted()) {
+                return requireRecords(batch, settings, now);
             }
-            requireTime(batch.maxTimestamp(), settings, now);
+            return requireCompressed(batch, settings, now);
         } catch (CorruptBatchException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
@@ -70,23 +78,58 @@ final class BatchCheck {
         }
     }
 
-    private static void requireRecords(RecordBatch batch, LogSettings settings, long now) {
-        RecordCursor cursor = batch.cursor();
-        while (cursor.next()) {
-            if (settings.isCompacted() && cursor.keyLength() < 0) {
-                throw invalid("The topic is compacted, so every record needs a key.");
+    /** Decompresses a batch only if its header is not enough: that is slow, and the codec's library may be missing. */
+    private static long requireCompressed(RecordBatch batch, LogSettings settings, long now) {
+        long max = batch.maxTimestamp();
+        boolean needsEveryTimestamp = settings.maxBehindMs() < Long.MAX_VALUE && !settings.usesAppendTime();
+        if (needsEveryTimestamp) {
+            return requireRecords(batch, settings, now);
+        }
+        String error = timestampError(batch, max, settings, now);
+        if (max >= 0 && error == null) {
+            return max;
+        }
+        try {
+            return requireRecords(batch, settings, now);
+        } catch (MissingLibraryException e) {
+            if (error != null) {
+                throw new Refusal(KafkaError.INVALID_TIMESTAMP, error);
             }
-            requireTime(cursor.timestamp(), settings, now);
+            return max;
         }
     }
 
-    private static void requireTime(long timestamp, LogSettings settings, long now) {
-        boolean isChecked = timestamp >= 0 && !settings.usesAppendTime();
-        if (isChecked && (now - timestamp > settings.maxBehindMs() || timestamp - now > settings.maxAheadMs())) {
-            throw new Refusal(
-                    KafkaError.INVALID_TIMESTAMP,
-                    "The timestamp " + timestamp + " is too far from the broker's time, which is " + now + ".");
+    private static long requireRecords(RecordBatch batch, LogSettings settings, long now) {
+        List<RecordError> errors = new ArrayList<>();
+        long maxTimestamp = -1;
+        RecordCursor cursor = batch.cursor();
+        while (cursor.next()) {
+            String timestampError = timestampError(batch, cursor.timestamp(), settings, now);
+            if (settings.isCompacted() && cursor.keyLength() < 0) {
+                errors.add(new RecordError(
+                        cursor.index(),
+                        KafkaError.INVALID_RECORD,
+                        "The topic is compacted, so every record needs a key."));
+            } else if (timestampError != null) {
+                errors.add(new RecordError(cursor.index(), KafkaError.INVALID_TIMESTAMP, timestampError));
+            }
+            maxTimestamp = Math.max(maxTimestamp, cursor.timestamp());
         }
+        if (!errors.isEmpty()) {
+            throw new InvalidRecords(errors);
+        }
+        return maxTimestamp;
+    }
+
+    private static @Nullable String timestampError(RecordBatch batch, long timestamp, LogSettings settings, long now) {
+        if (timestamp < 0 || settings.usesAppendTime()) {
+            return batch.timestampType() == TimestampType.LOG_APPEND_TIME
+                    ? "a producer must not set the timestamp type LogAppendTime"
+                    : null;
+        }
+        return now - timestamp > settings.maxBehindMs() || timestamp - now > settings.maxAheadMs()
+                ? "The timestamp " + timestamp + " is too far from the broker's time, which is " + now + "."
+                : null;
     }
 
     private static Refusal invalid(String message) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.StreamSupport;
 
 /** The batches of one partition, in memory. */
 public final class PartitionLog {
@@ -80,8 +81,8 @@ public final class PartitionLog {
      * @throws Refusal when a broker would not take it either
      */
     public Append append(Records records, LogSettings settings, long now) {
-        RecordBatch batch = BatchCheck.only(records);
-        BatchCheck.require(batch, settings, now);
+        RecordBatch sent = BatchCheck.only(records);
+        RecordBatch batch = StoredBatch.withMaxTimestamp(sent, BatchCheck.require(sent, settings, now));
         RecordBatch wanted = settings.compression()
                 .map(compression -> Recompression.to(compression, batch))
                 .orElse(batch);
@@ -94,8 +95,8 @@ public final class PartitionLog {
         if (producer != null) {
             Optional<StoredBatch> before = producer.duplicate(batch);
             if (before.isPresent()) {
-                long time = settings.usesAppendTime() ? before.get().maxTimestamp() : -1;
-                return new Append(before.get().baseOffset(), time, startOffset);
+                // Kafka reports the timestamp of a duplicate as its append time, even with CreateTime.
+                return new Append(before.get().baseOffset(), before.get().maxTimestamp(), startOffset);
             }
             producer.require(batch);
         }
@@ -238,12 +239,15 @@ public final class PartitionLog {
         return FoundOffset.NONE;
     }
 
-    /** The first record with the largest timestamp. */
+    /** Returns the first record with the largest timestamp. As in Kafka, it can be before the log start offset. */
     public FoundOffset newest() {
         return batches.stream()
                 .max(Comparator.comparingLong(StoredBatch::maxTimestamp)
                         .thenComparing(StoredBatch::baseOffset, Comparator.reverseOrder()))
-                .map(stored -> atTime(stored.maxTimestamp()))
+                .flatMap(stored -> StreamSupport.stream(stored.batch().spliterator(), false)
+                        .filter(record -> record.timestamp() >= 0 && record.timestamp() == stored.maxTimestamp())
+                        .findFirst())
+                .map(PartitionLog::found)
                 .orElse(FoundOffset.NONE);
     }
 

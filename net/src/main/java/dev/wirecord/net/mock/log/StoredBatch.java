@@ -2,6 +2,7 @@ package dev.wirecord.net.mock.log;
 
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
+import dev.wirecord.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
@@ -32,7 +33,7 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
         byte[] bytes = new byte[batch.sizeInBytes()];
         batch.buffer().get(bytes);
         ByteBuffer.wrap(bytes).putLong(0, baseOffset).putInt(LEADER_EPOCH, leaderEpoch);
-        appendTime.ifPresent(time -> stamp(bytes, time));
+        appendTime.ifPresent(time -> stamp(bytes, time, LOG_APPEND_TIME));
         return new StoredBatch(
                 baseOffset,
                 baseOffset + batch.lastOffset() - batch.baseOffset(),
@@ -41,9 +42,20 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
                 Records.of(bytes));
     }
 
-    private static void stamp(byte[] bytes, long time) {
+    /** Returns the batch with the given max timestamp and CreateTime in its header, as a copy if that is a change. */
+    static RecordBatch withMaxTimestamp(RecordBatch batch, long maxTimestamp) {
+        if (batch.maxTimestamp() == maxTimestamp && batch.timestampType() == TimestampType.CREATE_TIME) {
+            return batch;
+        }
+        byte[] bytes = new byte[batch.sizeInBytes()];
+        batch.buffer().get(bytes);
+        stamp(bytes, maxTimestamp, 0);
+        return Records.of(bytes).iterator().next();
+    }
+
+    private static void stamp(byte[] bytes, long time, int timestampType) {
         ByteBuffer header = ByteBuffer.wrap(bytes);
-        header.putShort(ATTRIBUTES, (short) (header.getShort(ATTRIBUTES) | LOG_APPEND_TIME));
+        header.putShort(ATTRIBUTES, (short) ((header.getShort(ATTRIBUTES) & ~LOG_APPEND_TIME) | timestampType));
         header.putLong(MAX_TIMESTAMP, time);
         CRC32C checksum = new CRC32C();
         checksum.update(bytes, ATTRIBUTES, bytes.length - ATTRIBUTES);
