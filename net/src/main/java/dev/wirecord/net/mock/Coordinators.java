@@ -14,6 +14,9 @@ public final class Coordinators implements Behaviour {
     private static final int FIRST_WITH_LIST = 4;
     private static final int FIRST_WITH_SHARE = 6;
 
+    /** Group id, topic id and partition. */
+    private static final String SHARE_KEY = ".+:[\\w-]{22}:\\d+";
+
     private final Cluster cluster;
 
     /** Looks coordinators up in a cluster. */
@@ -48,8 +51,9 @@ public final class Coordinators implements Behaviour {
     }
 
     private Coordinator find(int keyType, String key, int version) {
-        Optional<Coordination> type =
-                Coordination.of(keyType).filter(known -> known != Coordination.SHARE || version >= FIRST_WITH_SHARE);
+        Optional<Coordination> type = Coordination.of(keyType)
+                .filter(known ->
+                        known != Coordination.SHARE || (version >= FIRST_WITH_SHARE && key.matches(SHARE_KEY)));
         Optional<Node> node = type.flatMap(known -> cluster.coordinator(known, key));
         KafkaError error = node.isPresent()
                 ? KafkaError.NONE

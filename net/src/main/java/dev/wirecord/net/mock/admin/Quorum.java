@@ -1,5 +1,6 @@
 package dev.wirecord.net.mock.admin;
 
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.DescribeQuorumRequest;
 import dev.wirecord.kafka.DescribeQuorumResponse;
 import dev.wirecord.kafka.DescribeQuorumResponseBuilder;
@@ -13,10 +14,13 @@ import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Node;
+import dev.wirecord.net.mock.topic.Topic;
 import java.util.List;
 
 /** Describes the controllers (KIP-595). All brokers that run are controllers, too, and the first one is active. */
 public final class Quorum implements Behaviour {
+
+    private static final int FIRST_WITH_NODES = 2;
 
     private final Cluster cluster;
 
@@ -34,6 +38,13 @@ public final class Quorum implements Behaviour {
     public void reset() {}
 
     private DescribeQuorumResponse describe(DescribeQuorumRequest request, Caller caller) {
+        boolean isMetadataLog = request.topics().size() == 1
+                && request.topics().get(0).topicName().equals(Topic.METADATA_LOG)
+                && request.topics().get(0).partitions().size() == 1
+                && request.topics().get(0).partitions().get(0).partitionIndex() == 0;
+        if (!isMetadataLog) {
+            return unknownPartitions(request);
+        }
         List<Node> nodes = cluster.running();
         var partition = new DescribeQuorumResponse_PartitionDataBuilder()
                 .errorMessage(null)
@@ -54,6 +65,7 @@ public final class Quorum implements Behaviour {
                                 .build())
                         .toList())
                 .nodes(nodes.stream()
+                        .filter(node -> caller.version() >= FIRST_WITH_NODES)
                         .map(node -> new DescribeQuorumResponse_NodeBuilder()
                                 .nodeId(node.id())
                                 .listeners(List.of(new DescribeQuorumResponse_ListenerBuilder()
@@ -61,6 +73,25 @@ public final class Quorum implements Behaviour {
                                         .host(node.host())
                                         .port(node.port())
                                         .build()))
+                                .build())
+                        .toList())
+                .build();
+    }
+
+    private static DescribeQuorumResponse unknownPartitions(DescribeQuorumRequest request) {
+        return new DescribeQuorumResponseBuilder()
+                .errorMessage(null)
+                .topics(request.topics().stream()
+                        .map(topic -> new DescribeQuorumResponse_TopicDataBuilder()
+                                .topicName(topic.topicName())
+                                .partitions(topic.partitions().stream()
+                                        .map(partition -> new DescribeQuorumResponse_PartitionDataBuilder()
+                                                .partitionIndex(partition.partitionIndex())
+                                                .errorCode(KafkaError.UNKNOWN_TOPIC_OR_PARTITION.code())
+                                                .errorMessage(
+                                                        "only partition 0 of " + Topic.METADATA_LOG + " has a quorum")
+                                                .build())
+                                        .toList())
                                 .build())
                         .toList())
                 .build();

@@ -16,6 +16,7 @@ import dev.wirecord.kafka.DescribeClientQuotasResponse_ValueDataBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.Refusal;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ public final class Quotas implements Behaviour {
     private static final byte EXACT = 0;
 
     private static final byte DEFAULT = 1;
+    private static final byte ANY = 2;
 
     private static final String ADDRESS = "ip";
     private static final Set<String> USERS = Set.of("user", "client-id");
@@ -73,9 +75,16 @@ public final class Quotas implements Behaviour {
         quotas.clear();
     }
 
-    private DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, Caller caller) {
+    private static void validate(DescribeClientQuotasRequest request) {
         Set<String> types = new HashSet<>();
         for (ComponentData component : request.components()) {
+            if (component.matchType() < EXACT
+                    || component.matchType() > ANY
+                    || (component.matchType() == EXACT) != (component.match() != null)) {
+                throw new Refusal(
+                        KafkaError.INVALID_REQUEST,
+                        "match type must be 0 with a name, or 1 or 2 without one, but was " + component.matchType());
+            }
             if (!USERS.contains(component.entityType())
                     && !component.entityType().equals(ADDRESS)) {
                 throw new Refusal(
@@ -87,6 +96,18 @@ public final class Quotas implements Behaviour {
         }
         if (types.contains(ADDRESS) && types.size() > 1) {
             throw new Refusal(KafkaError.INVALID_REQUEST, "Quotas of addresses are not for users or clients.");
+        }
+    }
+
+    private DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, Caller caller) {
+        try {
+            validate(request);
+        } catch (Refusal e) {
+            return new DescribeClientQuotasResponseBuilder()
+                    .errorCode(e.error().code())
+                    .errorMessage(e.getMessage())
+                    .entries(null)
+                    .build();
         }
         return new DescribeClientQuotasResponseBuilder()
                 .errorMessage(null)
@@ -128,19 +149,26 @@ public final class Quotas implements Behaviour {
     }
 
     private AlterClientQuotasResponse alter(AlterClientQuotasRequest request, Caller caller) {
+        var duplicates = Duplicates.keys(request.entries(), Quotas::entity);
         return new AlterClientQuotasResponseBuilder()
-                .entries(request.entries().stream()
+                .entries(Duplicates.keepLast(request.entries(), Quotas::entity).stream()
                         .map(entry -> {
                             AlterClientQuotasResponse_EntryDataBuilder result =
                                     new AlterClientQuotasResponse_EntryDataBuilder()
                                             .errorMessage(null)
-                                            .entity(entry.entity().stream()
-                                                    .map(part -> new AlterClientQuotasResponse_EntityDataBuilder()
-                                                            .entityType(part.entityType())
-                                                            .entityName(part.entityName())
-                                                            .build())
-                                                    .toList());
+                                            .entity(
+                                                    Duplicates.keepLast(entry.entity(), part -> part.entityType())
+                                                            .stream()
+                                                            .map(part ->
+                                                                    new AlterClientQuotasResponse_EntityDataBuilder()
+                                                                            .entityType(part.entityType())
+                                                                            .entityName(part.entityName())
+                                                                            .build())
+                                                            .toList());
                             try {
+                                if (duplicates.contains(entity(entry))) {
+                                    throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate entity in the request");
+                                }
                                 alter(entry, request.validateOnly());
                             } catch (Refusal e) {
                                 result.errorCode(e.error().code()).errorMessage(e.getMessage());
@@ -151,9 +179,14 @@ public final class Quotas implements Behaviour {
                 .build();
     }
 
-    private void alter(AlterClientQuotasRequest.EntryData entry, boolean isTrial) {
+    private static Map<String, Optional<String>> entity(AlterClientQuotasRequest.EntryData entry) {
         Map<String, Optional<String>> entity = new TreeMap<>();
         entry.entity().forEach(part -> entity.put(part.entityType(), Optional.ofNullable(part.entityName())));
+        return entity;
+    }
+
+    private void alter(AlterClientQuotasRequest.EntryData entry, boolean isTrial) {
+        Map<String, Optional<String>> entity = entity(entry);
         Map<String, Double> greatest = greatestValues(entity);
         Map<String, Double> values = new HashMap<>(quotas.getOrDefault(entity, Map.of()));
         Set<String> changed = new HashSet<>();

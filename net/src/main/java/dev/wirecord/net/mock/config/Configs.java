@@ -25,10 +25,12 @@ import dev.wirecord.kafka.ListConfigResourcesResponse_ConfigResourceBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.Refusal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,8 @@ public final class Configs implements Behaviour {
 
     /** How a change of one resource ended. */
     private record Outcome(KafkaError error, @Nullable String message) {}
+
+    private record Resource(byte type, String name) {}
 
     private final List<Configured> all;
 
@@ -119,13 +123,15 @@ public final class Configs implements Behaviour {
     }
 
     private IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request, Caller caller) {
+        Set<Resource> duplicates =
+                Duplicates.keys(request.resources(), each -> new Resource(each.resourceType(), each.resourceName()));
         return new IncrementalAlterConfigsResponseBuilder()
                 .responses(request.resources().stream()
                         .map(resource -> {
                             String name = resource.resourceName();
                             Outcome outcome = configure(
-                                    resource.resourceType(),
-                                    name,
+                                    new Resource(resource.resourceType(), name),
+                                    duplicates,
                                     request.validateOnly(),
                                     caller,
                                     kind -> Changes.apply(kind, kind.values(name, caller), resource.configs()));
@@ -141,12 +147,14 @@ public final class Configs implements Behaviour {
     }
 
     private AlterConfigsResponse replace(AlterConfigsRequest request, Caller caller) {
+        Set<Resource> duplicates =
+                Duplicates.keys(request.resources(), each -> new Resource(each.resourceType(), each.resourceName()));
         return new AlterConfigsResponseBuilder()
                 .responses(request.resources().stream()
                         .map(resource -> {
                             Outcome outcome = configure(
-                                    resource.resourceType(),
-                                    resource.resourceName(),
+                                    new Resource(resource.resourceType(), resource.resourceName()),
+                                    duplicates,
                                     request.validateOnly(),
                                     caller,
                                     kind -> values(resource));
@@ -167,16 +175,28 @@ public final class Configs implements Behaviour {
             if (config.value() == null) {
                 throw new Refusal(KafkaError.INVALID_REQUEST, config.name() + " needs a value.");
             }
-            values.put(config.name(), config.value());
+            if (values.put(config.name(), config.value()) != null) {
+                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate config in the request: " + config.name());
+            }
         }
         return values;
     }
 
     private Outcome configure(
-            byte type, String name, boolean isTrial, Caller caller, Function<Configured, Map<String, String>> values) {
+            Resource resource,
+            Set<Resource> duplicates,
+            boolean isTrial,
+            Caller caller,
+            Function<Configured, Map<String, String>> values) {
         try {
-            Configured kind = find(type);
-            kind.configure(name, values.apply(kind), isTrial, caller);
+            if (duplicates.contains(resource)) {
+                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate resource in the request: " + resource.name());
+            }
+            Configured kind = find(resource.type());
+            if (kind.type() == ResourceType.TOPIC && resource.name().isEmpty()) {
+                throw new Refusal(KafkaError.INVALID_REQUEST, "topic name must not be empty");
+            }
+            kind.configure(resource.name(), values.apply(kind), isTrial, caller);
             return new Outcome(KafkaError.NONE, null);
         } catch (Refusal e) {
             return new Outcome(e.error(), e.getMessage());
@@ -187,6 +207,9 @@ public final class Configs implements Behaviour {
         List<Byte> wanted = caller.version() < FIRST_LIST_OF_ALL_TYPES
                 ? List.of(ResourceType.CLIENT_METRICS.id())
                 : request.resourceTypes();
+        if (!all.stream().map(kind -> kind.type().id()).toList().containsAll(wanted)) {
+            throw new Refusal(KafkaError.UNSUPPORTED_VERSION, "unknown resource type in " + wanted);
+        }
         return new ListConfigResourcesResponseBuilder()
                 .configResources(all.stream()
                         .filter(kind ->
