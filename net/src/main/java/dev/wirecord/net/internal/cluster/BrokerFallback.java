@@ -12,6 +12,7 @@ import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
+import dev.wirecord.net.internal.server.Feature;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
@@ -22,6 +23,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -33,9 +35,6 @@ import java.util.regex.Pattern;
 final class BrokerFallback implements Fallback {
 
     private static final Logger LOG = System.getLogger(BrokerFallback.class.getName());
-
-    /** What clients ask for before they use the second version of transactions (KIP-890). */
-    private static final Map<String, Integer> FEATURES = Map.of("transaction.version", 2);
 
     /** What clients and their versions may be called (KIP-511). */
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?");
@@ -79,8 +78,8 @@ final class BrokerFallback implements Fallback {
     }
 
     @Override
-    public Map<String, Integer> features() {
-        return release.isAtLeast("4.0") ? FEATURES : Map.of();
+    public List<Feature> features() {
+        return ReleaseFeatures.of(release);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import dev.wirecord.schema.Versions;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,9 +27,9 @@ public interface Fallback extends RuleChain.Terminal {
         return versions().containsKey(apiKey);
     }
 
-    /** Returns the cluster's finalized features with their levels (KIP-584). */
-    default Map<String, Integer> features() {
-        return Map.of();
+    /** Returns the cluster's features. */
+    default List<Feature> features() {
+        return List.of();
     }
 
     /** Validates an ApiVersions request, and returns the error or NONE. */

@@ -11,6 +11,7 @@ import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.release.ReleaseCap;
@@ -22,6 +23,9 @@ import java.util.TreeMap;
 
 /** The APIs and versions that a server advertises and accepts: built-in ones, those with rules, and its fallback's. */
 public final class OfferedVersions {
+
+    /** Clients of earlier versions reject a supported feature with the minimum level 0. */
+    private static final int FIRST_WITH_LEVEL_ZERO = 4;
 
     private final CodecRegistry registry;
     private final Dispatcher dispatcher;
@@ -91,16 +95,28 @@ public final class OfferedVersions {
         KafkaError error = isBuiltIn(exchange.id()) && !isExcluded(exchange.id())
                 ? fallback.check(exchange)
                 : KafkaError.UNSUPPORTED_VERSION;
-        Map<String, Integer> features = fallback.features();
+        if (error != KafkaError.NONE && error != KafkaError.UNSUPPORTED_VERSION) {
+            return new ApiVersionsResponseBuilder().errorCode(error.code()).build();
+        }
+        List<Feature> features = fallback.features();
         return new ApiVersionsResponseBuilder()
                 .apiKeys(apis())
                 .errorCode(error.code())
                 .finalizedFeaturesEpoch(features.isEmpty() ? -1 : 0)
-                .finalizedFeatures(features.entrySet().stream()
+                .supportedFeatures(features.stream()
+                        .filter(feature ->
+                                feature.minLevel() > 0 || exchange.id().apiVersion() >= FIRST_WITH_LEVEL_ZERO)
+                        .map(feature -> new ApiVersionsResponse_SupportedFeatureKeyBuilder()
+                                .name(feature.name())
+                                .minVersion((short) feature.minLevel())
+                                .maxVersion((short) feature.level())
+                                .build())
+                        .toList())
+                .finalizedFeatures(features.stream()
                         .map(feature -> new ApiVersionsResponse_FinalizedFeatureKeyBuilder()
-                                .name(feature.getKey())
-                                .minVersionLevel(feature.getValue().shortValue())
-                                .maxVersionLevel(feature.getValue().shortValue())
+                                .name(feature.name())
+                                .minVersionLevel((short) feature.level())
+                                .maxVersionLevel((short) feature.level())
                                 .build())
                         .toList())
                 .build();
