@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * What programs do with Kafka, each as a method that takes where the cluster is and a name of its own, and returns what it saw.
- * They use only what clients of 3.9 have, too.
+ * They run with kafka-clients 3.9, and all but {@link #consumerGroup} and {@link #admin} with 2.3.
  */
 public final class Programs {
 
@@ -160,13 +161,16 @@ public final class Programs {
     }
 
     private static void createTopic(String cluster, String topic) throws Exception {
-        try (Admin admin = Admin.create(settings(cluster, Map.of()))) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        createTopic(cluster, new NewTopic(topic, 1, (short) 1));
+    }
+
+    static void createTopic(String cluster, NewTopic topic) throws Exception {
+        try (AdminClient admin = AdminClient.create(settings(cluster, Map.of()))) {
+            admin.createTopics(List.of(topic)).all().get();
         }
     }
 
-    private static List<String> read(String cluster, String topic, int count, Map<String, Object> more)
-            throws Exception {
+    static List<String> read(String cluster, String topic, int count, Map<String, Object> more) throws Exception {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = consumer(cluster, more)) {
             Collection<TopicPartition> partitions = List.of(new TopicPartition(topic, 0));
@@ -180,11 +184,11 @@ public final class Programs {
         Await.records(consumer, count).forEach(record -> values.add(record.value()));
     }
 
-    private static KafkaProducer<String, String> producer(String cluster, Map<String, Object> more) {
+    static KafkaProducer<String, String> producer(String cluster, Map<String, Object> more) {
         return new KafkaProducer<>(settings(cluster, more), new StringSerializer(), new StringSerializer());
     }
 
-    private static KafkaConsumer<String, String> consumer(String cluster, Map<String, Object> more) {
+    static KafkaConsumer<String, String> consumer(String cluster, Map<String, Object> more) {
         Map<String, Object> settings = settings(cluster, more);
         settings.put("auto.offset.reset", "earliest");
         // Closing a consumer waits for its pending fetch.
@@ -192,7 +196,7 @@ public final class Programs {
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
-    private static Map<String, Object> settings(String cluster, Map<String, Object> more) {
+    static Map<String, Object> settings(String cluster, Map<String, Object> more) {
         Map<String, Object> settings = new TreeMap<>(more);
         settings.put("bootstrap.servers", cluster);
         return settings;
