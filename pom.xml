@@ -32,6 +32,7 @@
     <module>explorer</module>
     <module>net</module>
     <module>src/netty</module>
+    <module>src/junit</module>
     <module>src/serde</module>
     <module>src/testing</module>
     <module>src/api</module>
@@ -137,6 +138,11 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-netty</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

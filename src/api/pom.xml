@@ -48,6 +48,11 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-serde</artifactId>
       <scope>test</scope>
     </dependency>

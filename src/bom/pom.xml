@@ -60,6 +60,11 @@
       </dependency>
       <dependency>
         <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-serde</artifactId>
         <version>${project.version}</version>
       </dependency>

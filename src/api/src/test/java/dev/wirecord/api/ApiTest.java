@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.json.WirecordJson;
+import dev.wirecord.junit.FaultSweep;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.netty.KafkaFrameDecoder;
@@ -52,6 +53,11 @@ class ApiTest {
     @Test
     void netty() throws IOException {
         check("netty.txt", describe(KafkaFrameDecoder.class, Members::of));
+    }
+
+    @Test
+    void junit() throws IOException {
+        check("junit.txt", describe(FaultSweep.class, Members::of));
     }
 
     @Test

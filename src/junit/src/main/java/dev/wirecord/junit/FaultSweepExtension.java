@@ -1,0 +1,79 @@
+package dev.wirecord.junit;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Provides the invocations of a {@link FaultSweep} method. */
+final class FaultSweepExtension implements TestTemplateInvocationContextProvider {
+
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), FaultSweep.class);
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        FaultSweep sweep = AnnotationSupport.findAnnotation(context.getTestMethod(), FaultSweep.class)
+                .orElseThrow();
+        requirePositive("maxRuns", sweep.maxRuns());
+        requirePositive("outageMillis", sweep.outageMillis());
+        CleanRun clean = new CleanRun(sweep.maxRuns());
+        // Lazy, because the other invocations are known only after JUnit has executed the first.
+        return Stream.<Supplier<Stream<TestTemplateInvocationContext>>>of(
+                        () -> Stream.of(clean),
+                        () -> invocations(plan(clean, context), Duration.ofMillis(sweep.outageMillis())))
+                .flatMap(Supplier::get);
+    }
+
+    private static void requirePositive(String attribute, long value) {
+        if (value <= 0) {
+            throw new ExtensionConfigurationException(attribute + " of @FaultSweep must be positive, but was " + value);
+        }
+    }
+
+    private static Plan plan(CleanRun clean, ExtensionContext context) {
+        PlanFile file = new PlanFile(context);
+        if (!clean.isSelected()) {
+            return file.load();
+        }
+        Optional<Plan> plan = clean.awaitPlan(context.getExecutionMode());
+        plan.ifPresent(file::save);
+        return plan.orElse(Plan.EMPTY);
+    }
+
+    private static Stream<TestTemplateInvocationContext> invocations(Plan plan, Duration outage) {
+        return Stream.concat(
+                plan.faults().stream().map(fault -> new FaultRun(new FaultRule(fault, outage))),
+                plan.leftOut() == 0 ? Stream.empty() : Stream.of(new LeftOut(plan)));
+    }
+
+    /** A skipped invocation, so that IDEs and test reports show that the sweep is incomplete. */
+    private record LeftOut(Plan plan) implements TestTemplateInvocationContext, ExecutionCondition {
+
+        @Override
+        public String getDisplayName(int index) {
+            return plan.leftOut() + (plan.leftOut() == 1 ? " fault" : " faults") + " left out";
+        }
+
+        @Override
+        public List<Extension> getAdditionalExtensions() {
+            return List.of(this);
+        }
+
+        @Override
+        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+            return ConditionEvaluationResult.disabled(plan.reason());
+        }
+    }
+}

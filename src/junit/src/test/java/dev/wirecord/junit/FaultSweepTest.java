@@ -1,0 +1,362 @@
+package dev.wirecord.junit;
+
+import static dev.wirecord.junit.Clients.listGroups;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.junit.Sweep.Run;
+import dev.wirecord.junit.Sweep.Status;
+import dev.wirecord.kafka.ListGroupsRequest;
+import dev.wirecord.net.MockBroker;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** How a sweep behaves in JUnit. Most fixtures send ListGroups, which has exactly one fault. */
+class FaultSweepTest {
+
+    private static final String CLEAN = "clean run";
+    private static final String FIRST = "ListGroups #1: lost response";
+    private static final String SECOND = "ListGroups #2: lost response";
+
+    static class Fixtures {
+
+        static final AtomicInteger ACTIVE = new AtomicInteger();
+        static volatile CountDownLatch bothFaultRuns = new CountDownLatch(0);
+
+        @FaultSweep
+        void needsSecondResponse(MockBroker kafka) {
+            listGroups(kafka, "Stable");
+            assertTrue(listGroups(kafka, "Empty"), "no response");
+        }
+
+        @FaultSweep
+        void neverRunAsAWhole(MockBroker kafka) {}
+
+        @FaultSweep
+        void alwaysFails(MockBroker kafka) {
+            listGroups(kafka);
+            fail("broken");
+        }
+
+        @FaultSweep
+        void sendsNothing(MockBroker kafka) {}
+
+        @FaultSweep(maxRuns = 0)
+        void noRuns(MockBroker kafka) {}
+
+        @FaultSweep(outageMillis = -1)
+        void negativeOutage(MockBroker kafka) {}
+
+        @FaultSweep
+        void sendsLessLater(MockBroker kafka, TestInfo run) {
+            listGroups(kafka, "Stable");
+            if (run.getDisplayName().equals(CLEAN)) {
+                listGroups(kafka, "Empty");
+            }
+        }
+
+        @FaultSweep
+        void flaky(MockBroker kafka, TestInfo run) {
+            assertEquals(CLEAN, run.getDisplayName());
+            listGroups(kafka);
+        }
+
+        @FaultSweep
+        void ownRule(MockBroker kafka) {
+            kafka.on(ListGroupsRequest.class).onCall(1).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
+            listGroups(kafka, "Stable");
+            listGroups(kafka, "Empty");
+            kafka.verify();
+        }
+
+        @FaultSweep
+        void requestAfterVerify(MockBroker kafka) {
+            try {
+                listGroups(kafka, "Stable");
+                kafka.verify();
+            } finally {
+                listGroups(kafka, "Empty");
+            }
+        }
+
+        @FaultSweep
+        void ownRuleNotReached(MockBroker kafka) {
+            kafka.on(ListGroupsRequest.class).onCall(2).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
+            if (listGroups(kafka)) {
+                listGroups(kafka);
+            }
+            kafka.verify();
+        }
+
+        @FaultSweep
+        @Timeout(3)
+        void hangs(MockBroker kafka) throws InterruptedException {
+            if (!listGroups(kafka, "Stable")) {
+                new CountDownLatch(1).await();
+            }
+            listGroups(kafka, "Empty");
+        }
+
+        @FaultSweep(maxRuns = 2, outageMillis = 50)
+        void capped(MockBroker kafka) throws InterruptedException {
+            kafka.topic("orders").create(1);
+            try (KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
+                Clients.send(producer, "orders", "17");
+            }
+        }
+
+        @FaultSweep
+        void sequential(MockBroker kafka) {
+            assertEquals(1, ACTIVE.incrementAndGet());
+            for (String state : List.of("Stable", "Empty", "Dead", "Assigning", "Reconciling")) {
+                listGroups(kafka, state);
+            }
+            assertEquals(0, ACTIVE.decrementAndGet());
+        }
+
+        @FaultSweep
+        @Execution(ExecutionMode.CONCURRENT)
+        void concurrent(MockBroker kafka, TestInfo run) throws InterruptedException {
+            if (!run.getDisplayName().equals(CLEAN)) {
+                bothFaultRuns.countDown();
+                assertTrue(bothFaultRuns.await(30, TimeUnit.SECONDS));
+            }
+            needsSecondResponse(kafka);
+        }
+    }
+
+    static class InLifecycleMethods {
+
+        @BeforeEach
+        void setUp(MockBroker kafka) {
+            assertTrue(listGroups(kafka, "Stable"));
+        }
+
+        @FaultSweep
+        void test() {}
+
+        @AfterEach
+        void tearDown(MockBroker kafka) {
+            assertTrue(listGroups(kafka, "Empty"));
+        }
+    }
+
+    static class FailingConstructor {
+
+        FailingConstructor() {
+            fail("broken");
+        }
+
+        @FaultSweep
+        @Execution(ExecutionMode.CONCURRENT)
+        void test() {}
+    }
+
+    static class OneBroker {
+
+        @RegisterExtension
+        static final MockBrokerExtension MOCK = new MockBrokerExtension(builder -> builder.brokers(1));
+
+        @FaultSweep(maxRuns = 1)
+        void test(MockBroker kafka) throws InterruptedException {
+            new Fixtures().capped(kafka);
+        }
+    }
+
+    private static Sweep sweep(String method) {
+        return sweep(method, Map.of());
+    }
+
+    private static Sweep sweep(String name, Map<String, String> config) {
+        return Sweep.of(
+                config,
+                selectMethod(
+                        Fixtures.class,
+                        Arrays.stream(Fixtures.class.getDeclaredMethods())
+                                .filter(method -> method.getName().equals(name))
+                                .findFirst()
+                                .orElseThrow()));
+    }
+
+    @Test
+    void aFailureNamesTheFaultAndPrintsItsRule() {
+        Sweep sweep = sweep("needsSecondResponse");
+
+        assertEquals(List.of(CLEAN, FIRST, SECOND), sweep.names());
+        assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
+        assertEquals("""
+                ListGroups #2: lost response
+                org.opentest4j.AssertionFailedError: no response ==> expected: <true> but was: <false>
+                To reproduce, add this rule before any client starts:
+                kafka.on(ListGroupsRequest.class)
+                        .onCall(2)
+                        .disconnect(Moment.AFTER_HANDLING);""", sweep.run(SECOND).message());
+    }
+
+    @Test
+    void requestsOfLifecycleMethodsAreSwept() {
+        Sweep sweep = Sweep.of(InLifecycleMethods.class);
+
+        assertEquals(List.of(FIRST, SECOND), sweep.names(Status.FAILED));
+        sweep.with(Status.FAILED).forEach(run -> assertTrue(run.message().contains("kafka.on("), run::toString));
+    }
+
+    @Test
+    void aFailedCleanRunEndsTheSweep() {
+        Sweep sweep = sweep("alwaysFails");
+
+        assertEquals(List.of(CLEAN), sweep.names());
+        assertEquals("broken", sweep.run(CLEAN).message());
+        assertEquals(
+                List.of(CLEAN),
+                Sweep.of(Sweep.parallel(2), selectClass(FailingConstructor.class))
+                        .names());
+    }
+
+    @Test
+    void aTestWithoutRequestsFails() {
+        Run run = sweep("sendsNothing").run(CLEAN);
+
+        assertEquals(Status.FAILED, run.status());
+        assertTrue(run.message().startsWith("No client sent a request to the injected MockBroker"), run::toString);
+    }
+
+    @Test
+    void attributesMustBePositive() {
+        assertEquals(
+                "maxRuns of @FaultSweep must be positive, but was 0",
+                sweep("noRuns").containerFailures().get(0));
+        assertEquals(
+                "outageMillis of @FaultSweep must be positive, but was -1",
+                sweep("negativeOutage").containerFailures().get(0));
+    }
+
+    @Test
+    void aFaultThatNeverFiredIsAborted() {
+        Sweep sweep = sweep("sendsLessLater");
+
+        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL));
+        assertEquals(List.of(SECOND), sweep.names(Status.ABORTED));
+        assertTrue(sweep.run(SECOND).message().startsWith("The fault never fired: " + SECOND));
+    }
+
+    @Test
+    void aFailureBeforeTheFaultIsNotBlamedOnIt() {
+        Run run = sweep("flaky").run(FIRST);
+
+        assertEquals(Status.FAILED, run.status());
+        assertTrue(run.message().startsWith("Failed before the fault fired"), run::toString);
+        assertFalse(run.message().contains("kafka.on("), run::toString);
+    }
+
+    @Test
+    void theTestsOwnRulesComeFirst() {
+        Sweep sweep = sweep("ownRule");
+
+        assertEquals(List.of(CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(FIRST), sweep.names(Status.ABORTED));
+    }
+
+    @Test
+    void verifyDoesNotFailForAFaultThatFiresLater() {
+        Sweep sweep = sweep("requestAfterVerify");
+
+        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(SECOND), sweep.names(Status.ABORTED));
+    }
+
+    @Test
+    void verifyStillFailsForTheTestsOwnRule() {
+        assertEquals(List.of(FIRST), sweep("ownRuleNotReached").names(Status.FAILED));
+    }
+
+    @Test
+    void aHangingRunFailsWithItsRuleAndTheSweepContinues() {
+        // Class loading must not count against the timeout of the clean run.
+        assertEquals(3, sweep("needsSecondResponse").runs().size());
+        Sweep sweep = sweep("hangs");
+
+        assertEquals(List.of(CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertInstanceOf(TimeoutException.class, sweep.run(FIRST).cause());
+        assertTrue(sweep.run(FIRST).message().contains("kafka.on("));
+    }
+
+    @Test
+    void faultsBeyondTheCapAreASkippedInvocation() {
+        Sweep sweep = sweep("capped");
+
+        assertEquals(
+                List.of(CLEAN, "Produce #1: lost response", "Produce #1: outage (NOT_ENOUGH_REPLICAS)"),
+                sweep.names(Status.SUCCESSFUL));
+        assertEquals(List.of("9 faults left out"), sweep.names(Status.SKIPPED));
+        String reason = sweep.run("9 faults left out").message();
+        assertTrue(reason.startsWith("Beyond maxRuns = 2: InitProducerId lost response (1), "), reason);
+        assertTrue(reason.endsWith("Set maxRuns = 11 to run them."), reason);
+    }
+
+    @Test
+    void leaderMovesWithoutASecondReplicaAreReported() {
+        String reason = Sweep.of(OneBroker.class).with(Status.SKIPPED).get(0).message();
+
+        assertTrue(reason.contains("No second in-sync replica: Produce leader move (1)."), reason);
+    }
+
+    @Test
+    void oneInvocationCanBeRerunByItsId() {
+        Run failed = sweep("needsSecondResponse").run(SECOND);
+
+        Sweep rerun = Sweep.of(Map.of(), selectUniqueId(failed.id()));
+
+        assertEquals(List.of(SECOND), rerun.names());
+        assertEquals(failed.message(), rerun.run(SECOND).message());
+    }
+
+    @Test
+    void aRerunWithoutAnEarlierSweepFails() {
+        Sweep rerun = Sweep.of(
+                Map.of(),
+                selectUniqueId("[engine:junit-jupiter]/[class:" + Fixtures.class.getName()
+                        + "]/[test-template:neverRunAsAWhole(dev.wirecord.net.MockBroker)]"
+                        + "/[test-template-invocation:#2]"));
+
+        String message = rerun.containerFailures().get(0);
+        assertTrue(message.endsWith("Run the whole test method first"), message);
+    }
+
+    @Test
+    void runsAreSequentialUnderParallelExecution() {
+        Sweep sweep = sweep("sequential", Sweep.parallel(4));
+
+        assertEquals(6, sweep.with(Status.SUCCESSFUL).size(), sweep::toString);
+    }
+
+    @Test
+    void runsAreConcurrentOnRequest() {
+        Fixtures.bothFaultRuns = new CountDownLatch(2);
+        Sweep sweep = sweep("concurrent", Sweep.parallel(4));
+
+        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
+    }
+}

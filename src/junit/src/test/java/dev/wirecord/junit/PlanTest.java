@@ -1,0 +1,73 @@
+package dev.wirecord.junit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.kafka.CreateTopicsRequest;
+import dev.wirecord.kafka.OffsetCommitRequest;
+import dev.wirecord.kafka.ProduceRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class PlanTest {
+
+    private static final Selector<?> PRODUCE = FaultTable.named(ProduceRequest.class, "Produce");
+    private static final Selector<?> COMMIT = FaultTable.named(OffsetCommitRequest.class, "OffsetCommit");
+
+    private static List<Fault> faults(Selector<?> selector, int calls) {
+        List<Fault> faults = new ArrayList<>();
+        for (int call = 1; call <= calls; call++) {
+            for (FaultKind kind : selector.kinds()) {
+                faults.add(new Fault(kind, selector, call));
+            }
+        }
+        return faults;
+    }
+
+    @Test
+    void theCapKeepsEveryKindForEveryApi() {
+        List<Fault> all = faults(PRODUCE, 10_000);
+        all.addAll(faults(COMMIT, 1));
+
+        Plan plan = Plan.of(all, List.of(), 14);
+
+        assertEquals(14, plan.faults().size());
+        assertEquals(all.size() - 14, plan.leftOut());
+        assertEquals(combinations(all), combinations(plan.faults()));
+    }
+
+    private static Set<String> combinations(List<Fault> faults) {
+        return faults.stream()
+                .map(fault -> fault.selector().api() + " " + fault.kind())
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void theCapSpreadsOverTheCallsOfAnApi() {
+        List<Fault> all = faults(FaultTable.named(CreateTopicsRequest.class, "CreateTopics"), 101);
+
+        Plan plan = Plan.of(all, List.of(), 5);
+
+        assertEquals(
+                List.of(1, 26, 51, 76, 101),
+                plan.faults().stream().map(Fault::call).toList());
+    }
+
+    @Test
+    void belowTheCapEveryFaultRunsOnce() {
+        for (int calls = 1; calls < 20; calls++) {
+            List<Fault> all = faults(PRODUCE, calls);
+            assertEquals(new Plan(all, 0, ""), Plan.of(all, List.of(), all.size()));
+        }
+    }
+
+    @Test
+    void aSavedFetchSelectorKeepsItsPosition() {
+        Selector<?> fetch = FaultTable.fetch(3, 1L << 40);
+
+        assertEquals(
+                fetch.source(), FaultTable.named(fetch.type(), fetch.name()).source());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.wirecord.junit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.wirecord.junit.PrintedRules.Finding;
+import dev.wirecord.junit.Sweep.Run;
+import dev.wirecord.junit.Sweep.Status;
+import dev.wirecord.net.MockBroker;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.opentest4j.AssertionFailedError;
+
+/** The sweep finds each planted bug, and raises no alarm on its corrected version. */
+class PlantedBugsTest {
+
+    private static final String OUTAGE = "Produce #1: outage (NOT_ENOUGH_REPLICAS)";
+
+    private static Sweep sweep;
+
+    @BeforeAll
+    static void sweepAllApplications() throws InterruptedException {
+        // Class loading must not count against the delivery timeout of a clean run.
+        try (MockBroker kafka = MockBroker.builder()
+                        .filter((request, context, next) -> next.send(request))
+                        .start();
+                KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
+            assertTrue(Clients.send(producer, "orders", "17"));
+        }
+        sweep = Sweep.of(Sweep.parallel(24), selectClass(PlantedBugs.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "commitBeforeProcessing | outage (NOT_ENOUGH_REPLICAS)",
+                "ignoredSendFuture      | outage (NOT_ENOUGH_REPLICAS)",
+                "nonIdempotentProducer  | lost response",
+                "applicationLevelRetry  | outage of responses",
+                "dualWrite              | outage (NOT_ENOUGH_REPLICAS)",
+                "nonIdempotentHandler   | fenced member"
+            })
+    void findsTheBugAndAcceptsTheCorrection(String application, String fault) {
+        Sweep buggy = sweep.method(application);
+        assertEquals(Status.SUCCESSFUL, buggy.run("clean run").status(), buggy::toString);
+        List<Run> findings = buggy.with(Status.FAILED).stream()
+                .filter(run -> run.name().contains(fault))
+                .toList();
+        assertFalse(findings.isEmpty(), buggy::toString);
+        findings.forEach(run -> assertInstanceOf(AssertionFailedError.class, run.cause(), run::toString));
+
+        Sweep corrected = sweep.method(application + "Corrected");
+        assertEquals(List.of(), corrected.with(Status.FAILED));
+        assertEquals(List.of(), corrected.with(Status.SKIPPED));
+        assertEquals(List.of(), sweep.containerFailures());
+        assertTrue(
+                corrected.names(Status.SUCCESSFUL).stream().anyMatch(name -> name.contains(fault)),
+                corrected::toString);
+    }
+
+    @Test
+    void printedRulesReproduceTheBugs(@TempDir Path directory) throws Exception {
+        PlantedBugs bugs = new PlantedBugs();
+        List<Finding> findings = List.of(
+                finding("commitBeforeProcessing", OUTAGE, bugs::commitBeforeProcessing),
+                finding("ignoredSendFuture", OUTAGE, bugs::ignoredSendFuture),
+                finding("nonIdempotentProducer", "Produce #2: lost response", bugs::nonIdempotentProducer),
+                finding("applicationLevelRetry", "Produce #1: outage of responses", bugs::applicationLevelRetry),
+                finding("dualWrite", OUTAGE, bugs::dualWrite),
+                finding("nonIdempotentHandler", "OffsetCommit #1: fenced member", bugs::nonIdempotentHandler));
+
+        assertEquals(
+                findings.stream().map(finding -> finding.run().causeMessage()).toList(),
+                PrintedRules.replay(findings, directory));
+    }
+
+    private static Finding finding(String application, String run, ThrowingConsumer<MockBroker> test) {
+        return new Finding(sweep.method(application).run(run), test);
+    }
+}
