@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -132,9 +131,7 @@ public final class MockCommand implements Callable<Integer> {
     private void create(MockCluster kafka, String topic) {
         int colon = topic.lastIndexOf(':');
         try {
-            int partitions = colon < 0
-                    ? Objects.requireNonNullElse(options.partitions, 1)
-                    : Integer.parseInt(topic.substring(colon + 1));
+            int partitions = colon < 0 ? options.defaultPartitions() : Integer.parseInt(topic.substring(colon + 1));
             kafka.create(colon < 0 ? topic : topic.substring(0, colon), partitions);
         } catch (NumberFormatException e) {
             throw refuse("--topic is NAME or NAME:PARTITIONS, not " + topic);

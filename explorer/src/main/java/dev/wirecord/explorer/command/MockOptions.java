@@ -132,4 +132,13 @@ final class MockOptions {
             paramLabel = "SECONDS",
             description = "Close connections that are idle for this long. Default: never.")
     @Nullable BigDecimal idleTimeout;
+
+    /** Returns the partition count of new topics. Call it after the flags have been validated. */
+    int defaultPartitions() {
+        String prefix = "num.partitions=";
+        return configs.stream()
+                .filter(config -> config.startsWith(prefix))
+                .map(config -> Integer.valueOf(config.substring(prefix.length()).strip()))
+                .reduce(partitions == null ? 1 : partitions, (earlier, later) -> later);
+    }
 }

@@ -94,8 +94,10 @@ class MockOptionsTest {
 
     @Test
     void limitsApplyAndAFullMockWarnsOnce() throws Exception {
-        try (RunningCommand mock = start("--max-stored-bytes 100 --config message.max.bytes=1000 --topic t");
+        try (RunningCommand mock = start("--max-stored-bytes 100 --config message.max.bytes=1000"
+                        + " --config num.partitions=2 --topic t");
                 KafkaProducer<String, String> producer = producer(mock.await(START))) {
+            assertEquals(2, producer.partitionsFor("t").size());
             assertInstanceOf(RecordTooLargeException.class, failure(producer, 2000));
             for (int i = 0; i < 3; i++) {
                 assertInstanceOf(PolicyViolationException.class, failure(producer, 200));
@@ -114,7 +116,8 @@ class MockOptionsTest {
                 try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     socket.setSoTimeout(20_000);
                     // Produce v2 from the client "old", with acks=1 and no topics.
-                    socket.getOutputStream().write(HexFormat.of().parseHex("00000017000000020000000100036f6c640001000003e800000000"));
+                    socket.getOutputStream()
+                            .write(HexFormat.of().parseHex("00000017000000020000000100036f6c640001000003e800000000"));
                     assertEquals(-1, socket.getInputStream().read());
                 }
             }
