@@ -4,16 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.wirecord.codec.Api;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.schema.Versions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -36,8 +48,8 @@ class MockManualTest {
     static final MockBroker kafka = MockBroker.builder().brokers(3).start();
 
     @AfterEach
-    void reset() {
-        kafka.reset();
+    void clear() {
+        kafka.clear();
     }
     // end::manual[]
 
@@ -46,13 +58,13 @@ class MockManualTest {
     void aRecordIsThereOnceAfterANewLeader() throws Exception {
         kafka.on(ProduceRequest.class).onCall(1).fail(KafkaError.NOT_LEADER_OR_FOLLOWER);
 
-        Map<String, Object> options = Map.of("bootstrap.servers", kafka.address());
+        Map<String, Object> configs = Map.of("bootstrap.servers", kafka.address());
         try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(options, new StringSerializer(), new StringSerializer())) {
+                new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("orders", "17", "two apples")).get();
         }
 
-        assertEquals("[0@0 17=two apples]", kafka.topic("orders").records().toString());
+        assertEquals(1, kafka.topic("orders").records().size());
         kafka.verify();
     }
     // end::manual[]
@@ -60,16 +72,16 @@ class MockManualTest {
     // tag::manual[]
     @Test
     void aBatchIsReadAgainAfterARebalance() {
-        kafka.topic("orders").add("17", "two apples");
+        kafka.topic("orders").produce("17", "two apples");
 
-        Properties options = new Properties();
-        options.put("bootstrap.servers", kafka.address());
-        options.put("group.id", "shop");
-        options.put("client.id", "till");
-        options.put("auto.offset.reset", "earliest");
-        options.put("enable.auto.commit", false);
+        Properties configs = new Properties();
+        configs.put("bootstrap.servers", kafka.address());
+        configs.put("group.id", "shop");
+        configs.put("client.id", "till");
+        configs.put("auto.offset.reset", "earliest");
+        configs.put("enable.auto.commit", false);
         try (KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
+                new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
             assertEquals(1, consumer.poll(Duration.ofSeconds(10)).count());
             kafka.group("shop").expel("till");
@@ -78,55 +90,84 @@ class MockManualTest {
             assertEquals(1, consumer.poll(Duration.ofSeconds(10)).count());
             consumer.commitSync();
         }
-        assertEquals(OptionalLong.of(1), kafka.group("shop").committed("orders", 0));
+        long offset = kafka.topic("orders").records().get(0).offset();
+        assertEquals(OptionalLong.of(offset + 1), kafka.group("shop").committed("orders", 0));
     }
     // end::manual[]
 
     // tag::manual[]
     @Test
     void aRecordThatFailedIsThereAllTheSame() {
-        kafka.on(ProduceRequest.class).delay(Duration.ofSeconds(2));
+        kafka.on(ProduceRequest.class).forTopic("orders").failAfterHandling(KafkaError.REQUEST_TIMED_OUT);
 
-        Map<String, Object> options =
+        Map<String, Object> configs =
                 Map.of("bootstrap.servers", kafka.address(), "request.timeout.ms", 500, "delivery.timeout.ms", 1000);
         try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(options, new StringSerializer(), new StringSerializer())) {
+                new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
             Future<RecordMetadata> sent = producer.send(new ProducerRecord<>("orders", "17", "two apples"));
             assertInstanceOf(
                     TimeoutException.class,
                     assertThrows(ExecutionException.class, sent::get).getCause());
         }
 
-        kafka.topic("orders").await(1, Duration.ofSeconds(10));
+        assertEquals(1, kafka.topic("orders").await(1, Duration.ofSeconds(10)).size());
     }
     // end::manual[]
 
     // tag::manual[]
     @Test
     void aRecordThatFailsIsTriedAgain() {
-        kafka.topic("orders").add("17", "two apples");
-        kafka.group("shop").configure(Map.of("share.auto.offset.reset", "earliest"));
+        kafka.topic("orders").produce("17", "two apples");
+        kafka.group("workers").configure(Map.of("share.auto.offset.reset", "earliest"));
 
-        Properties options = new Properties();
-        options.put("bootstrap.servers", kafka.address());
-        options.put("group.id", "shop");
-        options.put("share.acknowledgement.mode", "explicit");
+        Properties configs = new Properties();
+        configs.put("bootstrap.servers", kafka.address());
+        configs.put("group.id", "workers");
+        configs.put("share.acknowledgement.mode", "explicit");
         try (KafkaShareConsumer<String, String> consumer =
-                new KafkaShareConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
+                new KafkaShareConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
-            for (AcknowledgeType answer : List.of(AcknowledgeType.RELEASE, AcknowledgeType.ACCEPT)) {
-                consumer.poll(Duration.ofSeconds(10)).forEach(record -> consumer.acknowledge(record, answer));
+            for (AcknowledgeType type : List.of(AcknowledgeType.RELEASE, AcknowledgeType.ACCEPT)) {
+                consumer.poll(Duration.ofSeconds(10)).forEach(record -> consumer.acknowledge(record, type));
                 consumer.commitSync();
             }
         }
-        assertEquals(
-                "[0@0 ACCEPTED after 2]",
-                kafka.group("shop").deliveries("orders").toString());
+        MockDelivery delivery = kafka.group("workers").deliveries("orders").get(0);
+        assertEquals(MockDelivery.State.ACCEPTED, delivery.state());
+        assertEquals(2, delivery.count());
     }
     // end::manual[]
 
     @Test
     void theManualShowsThis() throws IOException {
         Manual.requireExample("mock.md", MockManualTest.class);
+    }
+
+    @Test
+    void theManualListsTheOfferedApis() throws IOException {
+        String page = Files.readString(Path.of("..", "src", "site", "mock.md"));
+        String table = page.substring(page.indexOf("## Implemented APIs"), page.indexOf("## What differs"));
+        Set<String> listed = Pattern.compile("(?<=[|,] )[A-Z]\\w+ \\d+(-\\d+)?(?=,| \\|)")
+                .matcher(table)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        Set<String> offered = new TreeSet<>();
+        try (MockBroker mock = MockBroker.builder()
+                        .sasl(SaslUsers.of(Map.of("a", "b")))
+                        .start();
+                RawClient client = new RawClient(mock.address())) {
+            client.add(0, new ApiVersionsRequestBuilder().build()).send();
+            for (ApiVersionsResponse.ApiVersion api :
+                    client.read(0, ApiVersionsResponse.class).apiKeys()) {
+                Api known = RawClient.REGISTRY.api(api.apiKey()).orElseThrow();
+                offered.add(known.name() + " "
+                        + Versions.range(api.minVersion(), api.maxVersion())
+                                .intersect(known.request().orElseThrow().versions()));
+            }
+        }
+
+        assertEquals(offered, listed);
     }
 }

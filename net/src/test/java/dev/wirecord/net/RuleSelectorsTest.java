@@ -220,7 +220,8 @@ class RuleSelectorsTest {
 
     @Test
     void aRuleThatANewerOneShadowsDoesNotApply() throws IOException {
-        broker.on(ProduceRequest.class).runBefore(request -> mock.topic("orders").add("shadowed"));
+        broker.on(ProduceRequest.class)
+                .runBefore(request -> mock.topic("orders").add("shadowed"));
         broker.on(ProduceRequest.class).fail(NOT_LEADER_OR_FOLLOWER);
 
         assertEquals(Map.of("orders", NOT_LEADER_OR_FOLLOWER), produce(13, "orders"));
