@@ -90,7 +90,7 @@ public final class MockGroup {
 
     /**
      * Removes the silent members now, as their session timeout would later. Works for classic, consumer and share groups, and
-     * for static members.
+     * for static members. Other members of a share group get the records that they had acquired.
      *
      * <p>A member is silent if its connections to the coordinator are closed, as after a crash, or if it sends no heartbeat
      * within the group's heartbeat interval plus 2 seconds after this call. For classic members the interval is assumed to be

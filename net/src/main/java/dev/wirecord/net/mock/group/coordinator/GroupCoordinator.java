@@ -37,7 +37,7 @@ public final class GroupCoordinator implements Behaviour {
     private final GroupSettings settings;
     private final Heartbeats heartbeats;
     private final Expulsions expulsions;
-    private final ShareSessions shareSessions = new ShareSessions();
+    private final ShareSessions shareSessions;
     private final List<Handlers> handlers;
 
     /** Coordinates groups that read the topics of a cluster. */
@@ -52,12 +52,13 @@ public final class GroupCoordinator implements Behaviour {
         groups = new Groups(clock);
         settings = new GroupSettings(config);
         heartbeats = new Heartbeats(connections);
+        shareSessions = new ShareSessions(groups, connections);
         expulsions = new Expulsions(groups);
         Access access = new Access(cluster, groups, expulsions, heartbeats);
         ClassicSettings classic = settings.classic();
         OffsetStore store = new OffsetStore(topics, () -> new ClassicGroup(groups, classic));
         ReadableTopics readable = new ReadableTopics(topics);
-        ShareAccess shares = new ShareAccess(groups, shareSessions, settings, readable);
+        ShareAccess shares = new ShareAccess(groups, shareSessions, settings, topics);
         MixedGroups mixed = new MixedGroups(readable, classic);
         handlers = List.of(
                 new ClassicProtocol(access, classic, mixed),
@@ -162,6 +163,11 @@ public final class GroupCoordinator implements Behaviour {
         groups.offsets()
                 .forEach(offsets -> offsets.remove(
                         partition -> topics.find(partition.topic()).isEmpty()));
+        for (Group group : groups.all().values()) {
+            if (group instanceof ShareGroup share) {
+                share.retainTopics(id -> topics.find(id).isPresent());
+            }
+        }
     }
 
     @Override

@@ -1,49 +1,55 @@
 package dev.wirecord.net.mock.group.coordinator;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
+import dev.wirecord.net.mock.group.share.Acknowledgement;
 import dev.wirecord.net.mock.group.share.ShareGroup;
-import dev.wirecord.net.mock.group.share.SharePartition;
+import dev.wirecord.net.mock.group.share.ShareSession;
 import dev.wirecord.net.mock.group.share.ShareSessions;
+import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
-import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.Optional;
 
 /** What requests to read and to acknowledge records of share groups have in common. */
-record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings, ReadableTopics topics) {
+record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings, Topics topics) {
+
+    Optional<ShareGroup> lookUp(String groupId) {
+        return groups.find(groupId).filter(ShareGroup.class::isInstance).map(ShareGroup.class::cast);
+    }
 
     ShareGroup find(String groupId) {
-        return groups.find(groupId)
-                .filter(ShareGroup.class::isInstance)
-                .map(ShareGroup.class::cast)
+        return lookUp(groupId)
                 .orElseThrow(() ->
                         new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no share group \"" + groupId + "\"."));
     }
 
     /** A new group without members. */
     ShareGroup create(String groupId) {
-        return groups.put(groupId, new ShareGroup(groups, () -> settings.share(groupId), topics));
+        return groups.put(groupId, new ShareGroup(groups, () -> settings.share(groupId), new ReadableTopics(topics)));
     }
 
-    Set<TopicIdPartition> proceed(Caller caller, String groupId, String memberId, int epoch) {
-        return sessions.proceed(new ShareSessions.Owner(caller.broker(), groupId, memberId), epoch);
+    int lockTimeoutMs(ShareSession session) {
+        return (int) settings.share(session.owner().groupId()).recordLock().toMillis();
     }
 
-    /** Hears what a member has done with batches of records, until one of them is wrong. */
-    <B> KafkaError acknowledge(
-            ShareGroup group,
-            TopicIdPartition id,
-            List<B> batches,
-            BiFunction<SharePartition, B, KafkaError> acknowledge) {
-        return group.find(id)
-                .map(records -> batches.stream()
-                        .map(batch -> acknowledge.apply(records, batch))
-                        .filter(error -> error != KafkaError.NONE)
-                        .findFirst()
-                        .orElse(KafkaError.NONE))
-                .orElse(KafkaError.INVALID_RECORD_STATE);
+    /** Applies the acknowledgements for one partition, and returns NONE or the error that the client gets. */
+    KafkaError acknowledge(
+            ShareSession session, TopicIdPartition id, List<Acknowledgement> batches, boolean allowsRenew) {
+        if (topics.find(id.topicId()).isEmpty()) {
+            return KafkaError.UNKNOWN_TOPIC_ID;
+        }
+        if (!Acknowledgement.areValid(batches, allowsRenew)) {
+            return KafkaError.INVALID_REQUEST;
+        }
+        return lookUp(session.owner().groupId())
+                .flatMap(group -> group.find(id))
+                .map(records -> records.acknowledge(session.owner().memberId(), batches))
+                // If the state was deleted during the session, Kafka fails to persist the acknowledgements.
+                .orElse(
+                        session.wasFetched(id)
+                                ? KafkaError.UNKNOWN_SERVER_ERROR
+                                : KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
     }
 }

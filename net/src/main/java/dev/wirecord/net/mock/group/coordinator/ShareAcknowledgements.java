@@ -4,14 +4,18 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ShareAcknowledgeRequest;
 import dev.wirecord.kafka.ShareAcknowledgeRequest.AcknowledgePartition;
 import dev.wirecord.kafka.ShareAcknowledgeResponse;
+import dev.wirecord.kafka.ShareAcknowledgeResponse.PartitionData;
+import dev.wirecord.kafka.ShareAcknowledgeResponse.ShareAcknowledgeTopicResponse;
 import dev.wirecord.kafka.ShareAcknowledgeResponseBuilder;
 import dev.wirecord.kafka.ShareAcknowledgeResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
-import dev.wirecord.net.mock.group.share.ShareGroup;
+import dev.wirecord.net.mock.group.share.Acknowledgement;
+import dev.wirecord.net.mock.group.share.ShareSession;
 import dev.wirecord.net.mock.group.share.ShareSessions;
+import java.util.List;
 import java.util.UUID;
 
 /** Hears what members of share groups have done with their records. */
@@ -29,36 +33,41 @@ final class ShareAcknowledgements implements Handlers {
     }
 
     private ShareAcknowledgeResponse acknowledge(ShareAcknowledgeRequest request, Caller caller) {
-        ShareGroup group = shares.find(request.groupId());
-        shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
-        ShareAcknowledgeResponse response = new ShareAcknowledgeResponseBuilder()
-                .acquisitionLockTimeoutMs((int) group.settings().recordLock().toMillis())
-                .responses(request.topics().stream()
-                        .map(topic -> new ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder()
-                                .topicId(topic.topicId())
-                                .partitions(topic.partitions().stream()
-                                        .map(partition -> new ShareAcknowledgeResponse_PartitionDataBuilder()
-                                                .partitionIndex(partition.partitionIndex())
-                                                .errorCode(acknowledge(
-                                                                group, request.memberId(), topic.topicId(), partition)
-                                                        .code())
-                                                .build())
-                                        .toList())
-                                .build())
-                        .toList())
-                .build();
-        if (request.shareSessionEpoch() == ShareSessions.LAST) {
-            group.release(request.memberId());
+        ShareSession session = shares.sessions()
+                .resume(
+                        ShareSessions.Owner.of(caller, request.groupId(), request.memberId()),
+                        request.shareSessionEpoch());
+        List<ShareAcknowledgeTopicResponse> topics = request.topics().stream()
+                .map(topic -> new ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder()
+                        .topicId(topic.topicId())
+                        .partitions(topic.partitions().stream()
+                                .filter(partition ->
+                                        !partition.acknowledgementBatches().isEmpty())
+                                .map(partition ->
+                                        acknowledge(session, topic.topicId(), partition, request.isRenewAck()))
+                                .toList())
+                        .build())
+                .filter(topic -> !topic.partitions().isEmpty())
+                .toList();
+        if (request.shareSessionEpoch() == ShareSession.FINAL_EPOCH) {
+            shares.sessions().close(session);
         }
-        return response;
+        return new ShareAcknowledgeResponseBuilder()
+                .acquisitionLockTimeoutMs(shares.lockTimeoutMs(session))
+                .responses(topics)
+                .build();
     }
 
-    private KafkaError acknowledge(ShareGroup group, String memberId, UUID topicId, AcknowledgePartition partition) {
-        return shares.acknowledge(
-                group,
-                new TopicIdPartition(topicId, partition.partitionIndex()),
-                partition.acknowledgementBatches(),
-                (records, batch) -> records.acknowledge(
-                        memberId, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+    private PartitionData acknowledge(
+            ShareSession session, UUID topicId, AcknowledgePartition partition, boolean allowsRenew) {
+        List<Acknowledgement> batches = partition.acknowledgementBatches().stream()
+                .map(batch -> new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()))
+                .toList();
+        KafkaError error = shares.acknowledge(
+                session, new TopicIdPartition(topicId, partition.partitionIndex()), batches, allowsRenew);
+        return new ShareAcknowledgeResponse_PartitionDataBuilder()
+                .partitionIndex(partition.partitionIndex())
+                .errorCode(error.code())
+                .build();
     }
 }

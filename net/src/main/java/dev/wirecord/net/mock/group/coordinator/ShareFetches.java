@@ -3,35 +3,27 @@ package dev.wirecord.net.mock.group.coordinator;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.kafka.ShareFetchRequest.FetchPartition;
+import dev.wirecord.kafka.ShareFetchRequest.FetchTopic;
 import dev.wirecord.kafka.ShareFetchResponse;
 import dev.wirecord.kafka.ShareFetchResponse.PartitionData;
 import dev.wirecord.kafka.ShareFetchResponseBuilder;
-import dev.wirecord.kafka.ShareFetchResponse_AcquiredRecordsBuilder;
-import dev.wirecord.kafka.ShareFetchResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_NodeEndpointBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_ShareFetchableTopicResponseBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Connection;
 import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
-import dev.wirecord.net.mock.group.share.Acquired;
-import dev.wirecord.net.mock.group.share.ShareGroup;
-import dev.wirecord.net.mock.group.share.SharePartition;
+import dev.wirecord.net.mock.group.share.Acknowledgement;
+import dev.wirecord.net.mock.group.share.ShareSession;
 import dev.wirecord.net.mock.group.share.ShareSessions;
-import dev.wirecord.net.mock.group.share.ShareSettings;
-import dev.wirecord.net.mock.log.Slice;
-import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
-import dev.wirecord.record.RecordBatch;
-import dev.wirecord.record.Records;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -44,15 +36,10 @@ final class ShareFetches implements Handlers {
     /** How often a request that waits looks for records, as these may also come from other members. */
     private static final Duration PERIOD = Duration.ofMillis(20);
 
-    /** The mode in which a member gets no more records than it asks for, even if they are in one batch (KIP-1206). */
-    private static final int RECORD_LIMIT = 1;
-
     /** A request whose answer may have to wait. */
     private record Pending(
             ShareFetchRequest request,
-            Caller caller,
-            ShareGroup group,
-            Set<TopicIdPartition> partitions,
+            ShareSession session,
             Map<TopicIdPartition, KafkaError> acknowledged,
             long deadline,
             CompletableFuture<ShareFetchResponse> answer) {}
@@ -60,11 +47,13 @@ final class ShareFetches implements Handlers {
     private final Access access;
     private final Topics topics;
     private final ShareAccess shares;
+    private final ShareReader reader;
 
     ShareFetches(Access access, Topics topics, ShareAccess shares) {
         this.access = access;
         this.topics = topics;
         this.shares = shares;
+        this.reader = new ShareReader(topics, shares);
     }
 
     @Override
@@ -73,172 +62,128 @@ final class ShareFetches implements Handlers {
     }
 
     private CompletionStage<ShareFetchResponse> fetch(ShareFetchRequest request, Caller caller) {
-        if (access.groups().hasForgotten(request.groupId())) {
-            return noSession(KafkaError.SHARE_SESSION_NOT_FOUND);
-        }
-        ShareGroup group = shares.find(request.groupId());
-        Set<TopicIdPartition> partitions;
+        ShareSession session;
         try {
-            partitions = shares.proceed(caller, request.groupId(), request.memberId(), request.shareSessionEpoch());
+            session = session(request, caller);
         } catch (Refusal e) {
-            return noSession(e.error());
+            // Clients begin another session, but give up when they find the error in their partitions.
+            return CompletableFuture.completedFuture(new ShareFetchResponseBuilder()
+                    .errorCode(e.error().code())
+                    .errorMessage(e.getMessage())
+                    .build());
         }
-        Map<TopicIdPartition, KafkaError> acknowledged = new LinkedHashMap<>();
-        request.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> {
-                    TopicIdPartition id = new TopicIdPartition(topic.topicId(), partition.partitionIndex());
-                    partitions.add(id);
-                    if (!partition.acknowledgementBatches().isEmpty()) {
-                        acknowledged.put(id, acknowledge(group, request.memberId(), id, partition));
-                    }
-                }));
+        boolean isFinal = request.shareSessionEpoch() == ShareSession.FINAL_EPOCH;
+        if (!isFinal) {
+            update(session, request);
+        }
+        Pending fetch = new Pending(
+                request,
+                session,
+                acknowledge(session, request),
+                System.nanoTime() + Duration.ofMillis(request.maxWaitMs()).toNanos(),
+                new CompletableFuture<>());
+        if (isFinal) {
+            shares.sessions().close(session);
+        }
+        respondOrWait(fetch, false);
+        return fetch.answer();
+    }
+
+    private ShareSession session(ShareFetchRequest request, Caller caller) {
+        ShareSessions.Owner owner = ShareSessions.Owner.of(caller, request.groupId(), request.memberId());
+        if (access.groups().hasForgotten(owner.groupId())) {
+            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the mock was reset");
+        }
+        if (request.isRenewAck()
+                && (request.maxBytes() | request.minBytes() | request.maxRecords() | request.maxWaitMs()) != 0) {
+            throw new Refusal(
+                    KafkaError.INVALID_REQUEST,
+                    "MaxBytes, MinBytes, MaxRecords and MaxWaitMs must be 0 with IsRenewAck");
+        }
+        if (request.shareSessionEpoch() != ShareSession.INITIAL_EPOCH) {
+            return shares.sessions().resume(owner, request.shareSessionEpoch());
+        }
+        if (request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> !partition.acknowledgementBatches().isEmpty())) {
+            throw new Refusal(KafkaError.INVALID_REQUEST, "a request that opens a share session cannot acknowledge");
+        }
+        return shares.sessions().open(owner, Connection.of(caller));
+    }
+
+    private void update(ShareSession session, ShareFetchRequest request) {
+        for (FetchTopic topic : request.topics()) {
+            boolean exists = topics.find(topic.topicId()).isPresent();
+            topic.partitions()
+                    .forEach(each -> session.add(new TopicIdPartition(topic.topicId(), each.partitionIndex()), exists));
+        }
         request.forgottenTopicsData()
                 .forEach(topic -> topic.partitions()
-                        .forEach(partition -> partitions.remove(new TopicIdPartition(topic.topicId(), partition))));
-        boolean isLast = request.shareSessionEpoch() == ShareSessions.LAST;
-        if (isLast) {
-            group.release(request.memberId());
+                        .forEach(partition -> session.forget(new TopicIdPartition(topic.topicId(), partition))));
+    }
+
+    private Map<TopicIdPartition, KafkaError> acknowledge(ShareSession session, ShareFetchRequest request) {
+        Map<TopicIdPartition, KafkaError> results = new LinkedHashMap<>();
+        for (FetchTopic topic : request.topics()) {
+            for (FetchPartition partition : topic.partitions()) {
+                List<Acknowledgement> batches = partition.acknowledgementBatches().stream()
+                        .map(batch ->
+                                new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()))
+                        .toList();
+                if (!batches.isEmpty()) {
+                    TopicIdPartition id = new TopicIdPartition(topic.topicId(), partition.partitionIndex());
+                    results.put(id, shares.acknowledge(session, id, batches, request.isRenewAck()));
+                }
+            }
         }
-        CompletableFuture<ShareFetchResponse> answer = new CompletableFuture<>();
-        answerOrWait(new Pending(
-                request,
-                caller,
-                group,
-                isLast ? Set.of() : partitions,
-                acknowledged,
-                System.nanoTime()
-                        + (isLast ? 0 : Duration.ofMillis(request.maxWaitMs()).toNanos()),
-                answer));
-        return answer;
+        return results;
     }
 
-    /** Clients begin another session, but give up when they find the error in their partitions. */
-    private static CompletionStage<ShareFetchResponse> noSession(KafkaError error) {
-        return CompletableFuture.completedFuture(
-                new ShareFetchResponseBuilder().errorCode(error.code()).build());
-    }
-
-    private KafkaError acknowledge(ShareGroup group, String memberId, TopicIdPartition id, FetchPartition partition) {
-        return shares.acknowledge(
-                group,
-                id,
-                partition.acknowledgementBatches(),
-                (records, batch) -> records.acknowledge(
-                        memberId, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
-    }
-
-    private void answerOrWait(Pending fetch) {
-        Map<TopicIdPartition, PartitionData> found = read(fetch);
-        boolean isWorthIt = found.values().stream()
+    private void respondOrWait(Pending fetch, boolean isRetry) {
+        // After its session has ended, a request would acquire records that nothing releases.
+        boolean reads =
+                shares.sessions().isOpen(fetch.session()) && !fetch.request().isRenewAck();
+        Map<TopicIdPartition, PartitionData> found =
+                reads ? reader.read(fetch.request(), fetch.session(), isRetry) : Map.of();
+        boolean hasNews = found.values().stream()
                 .anyMatch(
                         data -> data.errorCode() != 0 || !data.acquiredRecords().isEmpty());
-        if (isWorthIt || System.nanoTime() - fetch.deadline() >= 0) {
-            fetch.answer().complete(answer(fetch.group(), found));
+        if (!reads || hasNews || System.nanoTime() - fetch.deadline() >= 0) {
+            fetch.answer().complete(response(fetch.session(), listed(fetch, found)));
         } else {
-            Future<?> unused = access.groups().after(PERIOD, () -> answerOrWait(fetch));
+            Future<?> unused = access.groups().after(PERIOD, () -> respondOrWait(fetch, true));
         }
     }
 
-    private Map<TopicIdPartition, PartitionData> read(Pending fetch) {
-        Map<TopicIdPartition, PartitionData> found = new LinkedHashMap<>();
-        int room = fetch.request().maxRecords();
-        for (TopicIdPartition id : fetch.partitions()) {
-            ShareFetchResponse_PartitionDataBuilder data = new ShareFetchResponse_PartitionDataBuilder()
-                    .partitionIndex(id.partition())
-                    .records(Records.EMPTY);
-            Optional<Partition> partition = topics.find(id.topicId()).flatMap(topic -> topic.partition(id.partition()));
-            KafkaError error = partition
-                    .map(known -> known.check(fetch.caller().broker(), -1))
-                    .orElse(KafkaError.UNKNOWN_TOPIC_ID);
-            if (error == KafkaError.NONE && partition.isPresent() && room > 0) {
-                room -= acquire(fetch, id, partition.get(), room, data);
-            } else if (error != KafkaError.NONE) {
-                data.errorCode(error.code());
-                partition
-                        .map(Partition::leader)
-                        .ifPresent(leader -> data.currentLeader(new ShareFetchResponse_LeaderIdAndEpochBuilder()
-                                .leaderId(leader.broker())
-                                .leaderEpoch(leader.epoch())
-                                .build()));
+    /** Returns the partitions that belong in the response, with the results of their acknowledgements. */
+    private static Map<TopicIdPartition, PartitionData> listed(
+            Pending fetch, Map<TopicIdPartition, PartitionData> found) {
+        Map<TopicIdPartition, PartitionData> listed = new LinkedHashMap<>();
+        found.forEach((id, data) -> {
+            if (fetch.session().report(id, data.errorCode() != 0)
+                    || !data.acquiredRecords().isEmpty()) {
+                listed.put(id, data);
             }
-            found.put(id, data.build());
-        }
+        });
         fetch.acknowledged()
-                .forEach((id, error) -> found.compute(
+                .forEach((id, error) -> listed.compute(
                         id,
                         (any, data) -> (data == null
-                                        ? new ShareFetchResponse_PartitionDataBuilder()
-                                                .partitionIndex(id.partition())
-                                                .records(Records.EMPTY)
+                                        ? ShareReader.empty(id)
                                         : ShareFetchResponse_PartitionDataBuilder.from(data))
                                 .acknowledgeErrorCode(error.code())
                                 .build()));
-        found.entrySet()
-                .removeIf(entry -> entry.getValue().errorCode() == 0
-                        && entry.getValue().acquiredRecords().isEmpty()
-                        && !fetch.acknowledged().containsKey(entry.getKey()));
-        return found;
+        return listed;
     }
 
-    /** Gives the member whole batches, and says which of their records it may have. */
-    private int acquire(
-            Pending fetch,
-            TopicIdPartition id,
-            Partition partition,
-            int room,
-            ShareFetchResponse_PartitionDataBuilder data) {
-        ShareSettings settings = fetch.group().settings();
-        SharePartition records = fetch.group()
-                .partition(
-                        id,
-                        () -> settings.begin(partition.log(), access.groups().millis()));
-        records.forget(partition.log().startOffset());
-        long from = Math.max(records.next(), partition.log().startOffset());
-        Optional<Slice> slice = partition.log().read(from, fetch.request().maxBytes(), true, settings.readsCommitted());
-        List<Acquired> acquired = new ArrayList<>();
-        long count = 0;
-        int end = 0;
-        boolean isStrict = fetch.request().shareAcquireMode() == RECORD_LIMIT;
-        for (RecordBatch batch : slice.map(Slice::records).orElse(Records.EMPTY)) {
-            if (count >= room) {
-                break;
-            }
-            if (slice.orElseThrow().isAborted(batch)) {
-                records.skip(batch.baseOffset(), batch.lastOffset());
-                continue;
-            }
-            List<Acquired> more = records.acquire(
-                    fetch.request().memberId(),
-                    batch.baseOffset(),
-                    batch.lastOffset(),
-                    isStrict ? (int) (room - count) : Integer.MAX_VALUE);
-            acquired.addAll(more);
-            count += more.stream()
-                    .mapToLong(range -> range.last() - range.first() + 1)
-                    .sum();
-            end = batch.position() + batch.sizeInBytes();
-        }
-        if (!acquired.isEmpty()) {
-            data.records(Records.of(slice.orElseThrow().records().buffer().slice(0, end)));
-        }
-        data.acquiredRecords(acquired.stream()
-                .map(range -> new ShareFetchResponse_AcquiredRecordsBuilder()
-                        .firstOffset(range.first())
-                        .lastOffset(range.last())
-                        .deliveryCount((short) range.deliveries())
-                        .build())
-                .toList());
-        return (int) count;
-    }
-
-    private ShareFetchResponse answer(ShareGroup group, Map<TopicIdPartition, PartitionData> found) {
+    private ShareFetchResponse response(ShareSession session, Map<TopicIdPartition, PartitionData> found) {
         Map<UUID, List<PartitionData>> byTopic = new TreeMap<>();
         found.forEach((id, data) ->
                 byTopic.computeIfAbsent(id.topicId(), any -> new ArrayList<>()).add(data));
         boolean hasMoved =
                 found.values().stream().anyMatch(data -> data.currentLeader().leaderId() > 0);
         return new ShareFetchResponseBuilder()
-                .acquisitionLockTimeoutMs((int) group.settings().recordLock().toMillis())
+                .acquisitionLockTimeoutMs(shares.lockTimeoutMs(session))
                 .responses(byTopic.entrySet().stream()
                         .map(topic -> new ShareFetchResponse_ShareFetchableTopicResponseBuilder()
                                 .topicId(topic.getKey())

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -123,10 +124,10 @@ public final class ShareGroup implements Group {
                         () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "\"" + memberId + "\" is not in the group."));
     }
 
+    /** Removes a member without its records, which it can still acknowledge in its share sessions. */
     private void remove(Member member) {
         member.session.clear();
         members.remove(member.id);
-        partitions.values().forEach(partition -> partition.release(member.id));
         epoch++;
         assign();
     }
@@ -209,8 +210,13 @@ public final class ShareGroup implements Group {
 
     /** Forgets what it has read of a topic. */
     public void forget(UUID topicId) {
+        retainTopics(id -> !id.equals(topicId));
+    }
+
+    /** Forgets the partitions of all topics whose id does not match. */
+    public void retainTopics(Predicate<UUID> keeps) {
         List.copyOf(partitions.keySet()).stream()
-                .filter(partition -> partition.topicId().equals(topicId))
+                .filter(partition -> !keeps.test(partition.topicId()))
                 .forEach(this::close);
     }
 
@@ -222,11 +228,6 @@ public final class ShareGroup implements Group {
     /** What holds for it at the moment. */
     public ShareSettings settings() {
         return settings.get();
-    }
-
-    /** Takes all records back from a member. */
-    public void release(String memberId) {
-        partitions.values().forEach(partition -> partition.release(memberId));
     }
 
     /** How often partitions had to be assigned anew. */
@@ -324,6 +325,7 @@ public final class ShareGroup implements Group {
     public boolean expel(String memberId) {
         Optional<Member> member = Optional.ofNullable(members.get(memberId));
         member.ifPresent(this::remove);
+        partitions.values().forEach(partition -> partition.release(memberId));
         return member.isPresent();
     }
 

@@ -8,19 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Which records of a partition members of a share group have, and which are done. */
 public final class SharePartition {
-
-    /** What members say of offsets without a record for them, such as the end of a transaction. */
-    private static final byte GAP = 0;
-
-    private static final byte ACCEPT = 1;
-    private static final byte RELEASE = 2;
-    private static final byte RENEW = 4;
 
     /** An offset that some member has had. Nobody has it now when there is no owner. */
     private static final class Delivery {
@@ -53,8 +47,8 @@ public final class SharePartition {
     /** What was done before the first record that is left, for tests to look at. */
     private final NavigableMap<Long, SharedRecord> done = new TreeMap<>();
 
-    private final long initialStart;
     private long start;
+    private int leaderEpoch;
 
     /**
      * Begins at an offset.
@@ -64,7 +58,6 @@ public final class SharePartition {
     public SharePartition(Timer timer, Supplier<ShareSettings> settings, long start) {
         this.timer = timer;
         this.settings = settings;
-        this.initialStart = start;
         this.start = start;
     }
 
@@ -144,38 +137,63 @@ public final class SharePartition {
     }
 
     /**
-     * Hears what a member has done with records.
+     * Applies a member's acknowledgements: all of them, or none if one fails. Offsets before the start offset are ignored.
      *
-     * @param types a number of Kafka for each record, or one for all
+     * @param batches batches that {@linkplain Acknowledgement#areValid are valid}
      * @return NONE, or the error that the client gets
      */
-    public KafkaError acknowledge(String memberId, long first, long last, List<Byte> types) {
-        if (first > last || types.isEmpty() || (types.size() != 1 && types.size() != last - first + 1)) {
-            return KafkaError.INVALID_REQUEST;
-        }
-        if (types.contains(RENEW) && !settings.get().canRenew()) {
-            return KafkaError.INVALID_RECORD_STATE;
-        }
-        // A member may still have records from before the start offset was moved. Kafka ignores their acknowledgements.
-        for (long offset = Math.max(first, initialStart); offset <= last; offset++) {
-            Delivery delivery = deliveries.get(offset);
-            if (delivery == null || !memberId.equals(delivery.owner)) {
+    public KafkaError acknowledge(String memberId, List<Acknowledgement> batches) {
+        NavigableMap<Long, Byte> types = new TreeMap<>();
+        for (Acknowledgement batch : batches) {
+            if (batch.last() < start) {
+                continue;
+            }
+            if (deliveries.isEmpty()) {
                 return KafkaError.INVALID_RECORD_STATE;
             }
-        }
-        deliveries.subMap(first, true, last, true).forEach((offset, delivery) -> {
-            byte type = types.get(types.size() == 1 ? 0 : (int) (offset - first));
-            if (type == RENEW) {
-                lock(delivery, settings.get().recordLock());
-            } else if (type == RELEASE) {
-                release(delivery);
-            } else {
-                delivery.isRecord = type != GAP;
-                delivery.end(type == ACCEPT ? DeliveryState.ACCEPTED : DeliveryState.REJECTED);
+            if (batch.last() > deliveries.lastKey()) {
+                return KafkaError.INVALID_REQUEST;
             }
-        });
+            for (long offset = Math.max(batch.first(), start); offset <= batch.last(); offset++) {
+                Delivery delivery = deliveries.get(offset);
+                if (delivery == null
+                        || !memberId.equals(delivery.owner)
+                        || types.put(offset, batch.type(offset)) != null) {
+                    return KafkaError.INVALID_RECORD_STATE;
+                }
+            }
+        }
+        if (types.containsValue(Acknowledgement.RENEW) && !settings.get().canRenew()) {
+            return KafkaError.INVALID_RECORD_STATE;
+        }
+        types.forEach((offset, type) -> apply(Objects.requireNonNull(deliveries.get(offset)), type));
         advance();
         return KafkaError.NONE;
+    }
+
+    private void apply(Delivery delivery, byte type) {
+        if (type == Acknowledgement.RENEW) {
+            lock(delivery, settings.get().recordLock());
+        } else if (type == Acknowledgement.RELEASE) {
+            release(delivery);
+        } else {
+            delivery.isRecord = type != Acknowledgement.GAP;
+            delivery.end(type == Acknowledgement.ACCEPT ? DeliveryState.ACCEPTED : DeliveryState.REJECTED);
+        }
+    }
+
+    /** Takes back all acquired records if the leader has changed. Kafka persists neither their locks nor these deliveries. */
+    public void updateLeaderEpoch(int epoch) {
+        if (epoch == leaderEpoch) {
+            return;
+        }
+        leaderEpoch = epoch;
+        for (Delivery delivery : deliveries.values()) {
+            if (delivery.owner != null) {
+                delivery.count--;
+                delivery.end(DeliveryState.RELEASED);
+            }
+        }
     }
 
     /** Takes all records back from a member. */
@@ -208,7 +226,7 @@ public final class SharePartition {
     }
 
     private static void add(Map<Long, SharedRecord> records, long offset, Delivery delivery) {
-        if (delivery.isRecord) {
+        if (delivery.isRecord && delivery.count > 0) {
             records.put(offset, new SharedRecord(offset, delivery.count, delivery.state));
         }
     }

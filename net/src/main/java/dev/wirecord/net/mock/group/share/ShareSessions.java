@@ -1,65 +1,113 @@
 package dev.wirecord.net.mock.group.share;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.Connection;
+import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Refusal;
-import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
+import dev.wirecord.net.mock.group.Groups;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Which partitions members read from which broker, so that they need not say it each time. */
+/** The share sessions of all brokers. A session ends on request or with the connection that opened it, and releases its records. */
 public final class ShareSessions {
 
-    /** The epoch of the request that ends a session. */
-    public static final int LAST = -1;
-
-    private static final int FIRST = 0;
+    private static final int MAX_MEMBER_ID_LENGTH = 36;
 
     /**
-     * Who has a session.
+     * Identifies a session.
      *
      * @param broker the broker that is read from
      * @param groupId the share group
      * @param memberId the member
      */
-    public record Owner(int broker, String groupId, String memberId) {}
+    public record Owner(int broker, String groupId, String memberId) {
 
-    private static final class Session {
-
-        private final Set<TopicIdPartition> partitions = new LinkedHashSet<>();
-        private int next = FIRST;
+        /**
+         * Returns the owner that a request names.
+         *
+         * @throws Refusal if the group id or member id is invalid
+         */
+        public static Owner of(Caller caller, @Nullable String groupId, @Nullable String memberId) {
+            if (groupId == null) {
+                throw new Refusal(KafkaError.INVALID_REQUEST, "group id must not be null");
+            }
+            if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
+                throw new Refusal(
+                        KafkaError.INVALID_REQUEST, "member id must have 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
+            }
+            return new Owner(caller.broker(), groupId, memberId);
+        }
     }
 
-    private final Map<Owner, Session> sessions = new HashMap<>();
+    private final Groups groups;
+    private final Connections connections;
+    private final Map<Owner, ShareSession> sessions = new HashMap<>();
 
-    /** No sessions. */
-    public ShareSessions() {}
+    /** Creates an empty set of sessions. */
+    public ShareSessions(Groups groups, Connections connections) {
+        this.groups = groups;
+        this.connections = connections;
+        connections.onClose(this::disconnected);
+    }
 
     /**
-     * Takes the next request of a session, or the first one.
+     * Opens a session. If it replaces one, the member keeps its records.
      *
-     * @return the partitions of the session, which the request may change
-     * @throws Refusal when the session is unknown, or a request was lost
+     * @throws Refusal if the connection is closed, because nothing would end the session then
      */
-    public Set<TopicIdPartition> proceed(Owner owner, int epoch) {
-        if (epoch == FIRST) {
-            sessions.put(owner, new Session());
+    public ShareSession open(Owner owner, Connection connection) {
+        if (!connections.isOpen(connection)) {
+            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the connection is closed");
         }
-        Session session = sessions.get(owner);
-        if (session == null) {
-            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "The member has no session.");
-        }
-        if (epoch == LAST) {
-            sessions.remove(owner);
-        } else if (epoch != session.next) {
-            throw new Refusal(KafkaError.INVALID_SHARE_SESSION_EPOCH, "The session expects " + session.next + ".");
-        }
-        session.next = session.next == Integer.MAX_VALUE ? FIRST + 1 : session.next + 1;
-        return session.partitions;
+        ShareSession session = new ShareSession(owner, connection);
+        sessions.put(owner, session);
+        return session;
     }
 
-    /** Forgets the sessions of a broker that has been stopped. */
+    /**
+     * Returns the session for a subsequent or final request.
+     *
+     * @throws Refusal if there is no session, or it expects another epoch
+     */
+    public ShareSession resume(Owner owner, int epoch) {
+        if (epoch == ShareSession.INITIAL_EPOCH) {
+            throw new Refusal(KafkaError.INVALID_SHARE_SESSION_EPOCH, "only ShareFetch can open a share session");
+        }
+        ShareSession session = sessions.get(owner);
+        if (session == null) {
+            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the member has no share session");
+        }
+        if (epoch != ShareSession.FINAL_EPOCH && !session.advance(epoch)) {
+            throw new Refusal(KafkaError.INVALID_SHARE_SESSION_EPOCH, "unexpected share session epoch " + epoch);
+        }
+        return session;
+    }
+
+    /** Returns whether a session has neither ended nor been replaced. */
+    public boolean isOpen(ShareSession session) {
+        return session.equals(sessions.get(session.owner()));
+    }
+
+    /** Ends a session, and releases the member's records in its partitions, but not those acquired from other brokers. */
+    public void close(ShareSession session) {
+        Owner owner = session.owner();
+        sessions.remove(owner);
+        if (groups.find(owner.groupId()).orElse(null) instanceof ShareGroup group) {
+            session.partitions().forEach(id -> group.find(id).ifPresent(records -> records.release(owner.memberId())));
+        }
+    }
+
+    private void disconnected(Connection connection) {
+        List<ShareSession> opened = sessions.values().stream()
+                .filter(session -> session.connection().equals(connection))
+                .toList();
+        opened.forEach(this::close);
+    }
+
+    /** Forgets the sessions of a broker that has been stopped. The next leaders take their records back. */
     public void stopped(int broker) {
         sessions.keySet().removeIf(owner -> owner.broker() == broker);
     }

@@ -37,16 +37,21 @@ class SharePartitionTest {
         assertEquals(13, partition.next());
         assertEquals(List.of(new Acquired(13, 14, 1)), partition.acquire("two", 10, 14, MANY));
 
-        assertEquals(KafkaError.INVALID_RECORD_STATE, partition.acknowledge("one", 12, 13, List.of(ACCEPT)));
-        assertEquals(KafkaError.NONE, partition.acknowledge("one", 10, 12, List.of(ACCEPT)));
-        assertEquals(KafkaError.INVALID_RECORD_STATE, partition.acknowledge("one", 10, 12, List.of(ACCEPT)));
+        assertEquals(
+                KafkaError.INVALID_RECORD_STATE,
+                partition.acknowledge("one", List.of(new Acknowledgement(12, 13, List.of(ACCEPT)))));
+        assertEquals(
+                KafkaError.NONE, partition.acknowledge("one", List.of(new Acknowledgement(10, 12, List.of(ACCEPT)))));
+        // Kafka ignores offsets before the start offset.
+        assertEquals(
+                KafkaError.NONE, partition.acknowledge("one", List.of(new Acknowledgement(10, 12, List.of(ACCEPT)))));
     }
 
     @Test
     void releasedRecordsComeAgain() {
         partition.acquire("one", 10, 12, MANY);
 
-        partition.acknowledge("one", 10, 12, List.of(ACCEPT, RELEASE, REJECT));
+        partition.acknowledge("one", List.of(new Acknowledgement(10, 12, List.of(ACCEPT, RELEASE, REJECT))));
 
         assertEquals(11, partition.next());
         assertEquals(List.of(new Acquired(11, 11, 2), new Acquired(13, 13, 1)), partition.acquire("two", 10, 13, MANY));
@@ -56,7 +61,7 @@ class SharePartitionTest {
     void recordsThatNobodyCanHandleAreGivenUp() {
         for (int delivery = 1; delivery <= 5; delivery++) {
             assertEquals(List.of(new Acquired(10, 10, delivery)), partition.acquire("one", 10, 10, MANY));
-            partition.acknowledge("one", 10, 10, List.of(RELEASE));
+            partition.acknowledge("one", List.of(new Acknowledgement(10, 10, List.of(RELEASE))));
         }
 
         assertEquals(List.of(), partition.acquire("one", 10, 10, MANY));
@@ -67,7 +72,7 @@ class SharePartitionTest {
     void silentMembersLoseTheirRecords() throws Exception {
         partition.acquire("one", 10, 11, MANY);
         timer.pass(SETTINGS.recordLock().minusMillis(1));
-        partition.acknowledge("one", 11, 11, List.of(RENEW));
+        partition.acknowledge("one", List.of(new Acknowledgement(11, 11, List.of(RENEW))));
         timer.pass(Duration.ofMillis(1));
 
         assertEquals(List.of(new Acquired(10, 10, 2)), partition.acquire("two", 10, 11, MANY));
@@ -79,7 +84,7 @@ class SharePartitionTest {
         assertEquals(List.of(new Acquired(12, 14, 1)), partition.acquire("two", 10, 20, MANY));
         assertEquals(List.of(), partition.acquire("two", 10, 20, MANY));
 
-        partition.acknowledge("one", 10, 10, List.of(ACCEPT));
+        partition.acknowledge("one", List.of(new Acknowledgement(10, 10, List.of(ACCEPT))));
 
         assertEquals(List.of(new Acquired(15, 15, 1)), partition.acquire("two", 10, 20, MANY));
     }
@@ -88,7 +93,7 @@ class SharePartitionTest {
     void testsSeeWhatBecameOfRecords() {
         partition.skip(10, 10);
         partition.acquire("one", 10, 14, MANY);
-        partition.acknowledge("one", 11, 13, List.of(ACCEPT, REJECT, RELEASE));
+        partition.acknowledge("one", List.of(new Acknowledgement(11, 13, List.of(ACCEPT, REJECT, RELEASE))));
 
         assertEquals(
                 List.of(
