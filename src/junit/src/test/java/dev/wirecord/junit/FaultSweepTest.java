@@ -10,24 +10,17 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
-import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.junit.Sweep.Run;
 import dev.wirecord.junit.Sweep.Status;
-import dev.wirecord.kafka.ListGroupsRequest;
 import dev.wirecord.net.MockBroker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,116 +28,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** How a sweep behaves in JUnit. Most fixtures send ListGroups, which has exactly one fault. */
 class FaultSweepTest {
 
-    private static final String CLEAN = "clean run";
+    static final String CLEAN = "clean run";
     private static final String FIRST = "ListGroups #1: lost response";
     private static final String SECOND = "ListGroups #2: lost response";
-
-    static class Fixtures {
-
-        static final AtomicInteger ACTIVE = new AtomicInteger();
-        static volatile CountDownLatch bothFaultRuns = new CountDownLatch(0);
-
-        @FaultSweep
-        void needsSecondResponse(MockBroker kafka) {
-            listGroups(kafka, "Stable");
-            assertTrue(listGroups(kafka, "Empty"), "no response");
-        }
-
-        @FaultSweep
-        void neverRunAsAWhole(MockBroker kafka) {}
-
-        @FaultSweep
-        void alwaysFails(MockBroker kafka) {
-            listGroups(kafka);
-            fail("broken");
-        }
-
-        @FaultSweep
-        void sendsNothing(MockBroker kafka) {}
-
-        @FaultSweep(maxRuns = 0)
-        void noRuns(MockBroker kafka) {}
-
-        @FaultSweep(outageMillis = -1)
-        void negativeOutage(MockBroker kafka) {}
-
-        @FaultSweep
-        void sendsLessLater(MockBroker kafka, TestInfo run) {
-            listGroups(kafka, "Stable");
-            if (run.getDisplayName().equals(CLEAN)) {
-                listGroups(kafka, "Empty");
-            }
-        }
-
-        @FaultSweep
-        void flaky(MockBroker kafka, TestInfo run) {
-            assertEquals(CLEAN, run.getDisplayName());
-            listGroups(kafka);
-        }
-
-        @FaultSweep
-        void ownRule(MockBroker kafka) {
-            kafka.on(ListGroupsRequest.class).onCall(1).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
-            listGroups(kafka, "Stable");
-            listGroups(kafka, "Empty");
-            kafka.verify();
-        }
-
-        @FaultSweep
-        void requestAfterVerify(MockBroker kafka) {
-            try {
-                listGroups(kafka, "Stable");
-                kafka.verify();
-            } finally {
-                listGroups(kafka, "Empty");
-            }
-        }
-
-        @FaultSweep
-        void ownRuleNotReached(MockBroker kafka) {
-            kafka.on(ListGroupsRequest.class).onCall(2).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
-            if (listGroups(kafka)) {
-                listGroups(kafka);
-            }
-            kafka.verify();
-        }
-
-        @FaultSweep
-        @Timeout(3)
-        void hangs(MockBroker kafka) throws InterruptedException {
-            if (!listGroups(kafka, "Stable")) {
-                new CountDownLatch(1).await();
-            }
-            listGroups(kafka, "Empty");
-        }
-
-        @FaultSweep(maxRuns = 2, outageMillis = 50)
-        void capped(MockBroker kafka) throws InterruptedException {
-            kafka.topic("orders").create(1);
-            try (KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
-                Clients.send(producer, "orders", "17");
-            }
-        }
-
-        @FaultSweep
-        void sequential(MockBroker kafka) {
-            assertEquals(1, ACTIVE.incrementAndGet());
-            for (String state : List.of("Stable", "Empty", "Dead", "Assigning", "Reconciling")) {
-                listGroups(kafka, state);
-            }
-            assertEquals(0, ACTIVE.decrementAndGet());
-        }
-
-        @FaultSweep
-        @Execution(ExecutionMode.CONCURRENT)
-        void concurrent(MockBroker kafka, TestInfo run) throws InterruptedException {
-            if (!run.getDisplayName().equals(CLEAN)) {
-                bothFaultRuns.countDown();
-                assertTrue(bothFaultRuns.await(30, TimeUnit.SECONDS));
-            }
-            needsSecondResponse(kafka);
-        }
-    }
 
     static class InLifecycleMethods {
 
@@ -180,7 +66,7 @@ class FaultSweepTest {
 
         @FaultSweep(maxRuns = 1)
         void test(MockBroker kafka) throws InterruptedException {
-            new Fixtures().capped(kafka);
+            new SweptMethods().capped(kafka);
         }
     }
 
@@ -192,8 +78,8 @@ class FaultSweepTest {
         return Sweep.of(
                 config,
                 selectMethod(
-                        Fixtures.class,
-                        Arrays.stream(Fixtures.class.getDeclaredMethods())
+                        SweptMethods.class,
+                        Arrays.stream(SweptMethods.class.getDeclaredMethods())
                                 .filter(method -> method.getName().equals(name))
                                 .findFirst()
                                 .orElseThrow()));
@@ -336,7 +222,7 @@ class FaultSweepTest {
     void aRerunWithoutAnEarlierSweepFails() {
         Sweep rerun = Sweep.of(
                 Map.of(),
-                selectUniqueId("[engine:junit-jupiter]/[class:" + Fixtures.class.getName()
+                selectUniqueId("[engine:junit-jupiter]/[class:" + SweptMethods.class.getName()
                         + "]/[test-template:neverRunAsAWhole(dev.wirecord.net.MockBroker)]"
                         + "/[test-template-invocation:#2]"));
 
@@ -353,7 +239,7 @@ class FaultSweepTest {
 
     @Test
     void runsAreConcurrentOnRequest() {
-        Fixtures.bothFaultRuns = new CountDownLatch(2);
+        SweptMethods.bothFaultRuns = new CountDownLatch(2);
         Sweep sweep = sweep("concurrent", Sweep.parallel(4));
 
         assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
