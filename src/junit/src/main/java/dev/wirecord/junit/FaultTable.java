@@ -110,7 +110,7 @@ final class FaultTable {
                             "!request.memberId().isEmpty()",
                             request -> !request.memberId().isEmpty())
                     .failsWith(COORDINATOR_LOAD_IN_PROGRESS),
-            // Brokers do not return COORDINATOR_LOAD_IN_PROGRESS for SyncGroup.
+            // Older brokers never return COORDINATOR_LOAD_IN_PROGRESS here, and older clients do not expect it.
             new Selector<>(SyncGroupRequest.class).with(ERROR, NOT_COORDINATOR).with(LOST_RESPONSE),
             new Selector<>(ConsumerGroupHeartbeatRequest.class)
                     .where(
