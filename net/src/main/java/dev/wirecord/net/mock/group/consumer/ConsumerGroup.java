@@ -406,7 +406,9 @@ public final class ConsumerGroup implements Group {
     @Override
     public void admitCommit(
             Identity client, boolean isTransactional, int version, Collection<TopicPartition> partitions) {
-        if (client.epoch() < 0 && isEmpty()) {
+        // TxnOffsetCommit before v3 has no member, and later producers need not name one.
+        boolean isAnonymous = isTransactional && client.memberId().isEmpty() && client.instanceId() == null;
+        if (client.epoch() < 0 && (isEmpty() || isAnonymous)) {
             return;
         }
         ConsumerMember member = roster.require(client.memberId(), null);

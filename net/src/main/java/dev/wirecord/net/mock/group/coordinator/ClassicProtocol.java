@@ -34,6 +34,7 @@ final class ClassicProtocol implements Handlers {
 
     private static final int FIRST_WITH_MANY_LEAVING = 3;
     private static final int FIRST_WITHOUT_PROTOCOL = 7;
+    private static final int FIRST_SYNC_WITH_PROTOCOL = 5;
 
     private final Access access;
     private final ClassicSettings settings;
@@ -116,6 +117,10 @@ final class ClassicProtocol implements Handlers {
     }
 
     private CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, Caller caller) {
+        if (caller.version() >= FIRST_SYNC_WITH_PROTOCOL
+                && (request.protocolType() == null || request.protocolName() == null)) {
+            throw new Refusal(KafkaError.INCONSISTENT_GROUP_PROTOCOL, "protocol type and name must not be null");
+        }
         access.heartbeats().add(request.groupId(), request.memberId(), caller);
         Groups groups = access.requireNamed(caller, request.groupId());
         return findMixed(groups, request.groupId())

@@ -56,6 +56,7 @@ final class GroupListing implements Handlers {
     private DeleteGroupsResponse delete(DeleteGroupsRequest request, Caller caller) {
         return new DeleteGroupsResponseBuilder()
                 .results(request.groupsNames().stream()
+                        .distinct()
                         .map(groupId -> delete(groupId, caller))
                         .toList())
                 .build();

@@ -6,7 +6,6 @@ import dev.wirecord.kafka.OffsetCommitResponse;
 import dev.wirecord.kafka.OffsetCommitResponseBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.group.Groups;
 
 /** Takes the offsets that clients commit. */
 final class OffsetCommits implements Handlers {
@@ -34,9 +33,14 @@ final class OffsetCommits implements Handlers {
                 false,
                 version >= FIRST_WITH_TOPIC_IDS,
                 version >= FIRST_WITH_UNKNOWN_GROUPS ? KafkaError.GROUP_ID_NOT_FOUND : KafkaError.ILLEGAL_GENERATION);
-        Groups groups = access.require(caller, request.groupId());
+
         return new OffsetCommitResponseBuilder()
-                .topics(store.commit(groups, request, terms, groups.offsets(request.groupId())::commit))
+                .topics(store.commit(
+                        () -> access.require(caller, request.groupId()),
+                        request,
+                        terms,
+                        (partition, offset) ->
+                                access.groups().offsets(request.groupId()).commit(partition, offset)))
                 .build();
     }
 }

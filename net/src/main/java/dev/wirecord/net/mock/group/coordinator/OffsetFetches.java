@@ -119,8 +119,9 @@ final class OffsetFetches implements Handlers {
             OffsetFetchRequestGroup asked, boolean requiresStable, Caller caller) {
         String memberId = asked.memberId() == null ? "" : asked.memberId();
         Groups groups = access.require(caller, asked.groupId());
-        groups.find(asked.groupId())
-                .ifPresent(group -> group.admitFetch(new Identity(memberId, null, asked.memberEpoch())));
+        // Only a null member id means "not a member"; an empty one is checked like any other.
+        int epoch = "".equals(asked.memberId()) ? Math.max(0, asked.memberEpoch()) : asked.memberEpoch();
+        groups.find(asked.groupId()).ifPresent(group -> group.admitFetch(new Identity(memberId, null, epoch)));
         Reading reading =
                 new Reading(groups.offsets(asked.groupId()), caller.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
         return asked.topics() == null

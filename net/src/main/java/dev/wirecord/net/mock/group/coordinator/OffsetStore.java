@@ -45,30 +45,51 @@ final class OffsetStore {
     }
 
     /**
-     * Keeps offsets.
+     * Stores offsets, and returns the errors of all partitions. An unknown partition has its own error.
      *
+     * @param coordinator returns the groups, or throws a {@link Refusal} if the client may not commit
      * @param destination where the offsets of the group go
-     * @return the errors of all partitions
-     * @throws Refusal when the client may not commit
      */
     List<OffsetCommitResponseTopic> commit(
-            Groups groups,
+            Supplier<Groups> coordinator,
             OffsetCommitRequest request,
             Terms terms,
             BiConsumer<TopicPartition, CommittedOffset> destination) {
-        Identity client =
-                new Identity(request.memberId(), request.groupInstanceId(), request.generationIdOrMemberEpoch());
-        Group group = find(groups, request.groupId(), client, terms);
         List<TopicPartition> partitions = request.topics().stream()
                 .flatMap(asked -> find(asked, terms).stream()
                         .flatMap(topic -> asked.partitions().stream()
+                                .filter(partition -> topic.partition(partition.partitionIndex())
+                                        .isPresent())
                                 .map(partition -> new TopicPartition(topic.name(), partition.partitionIndex()))))
                 .toList();
-        group.admitCommit(client, terms.isTransactional(), terms.version(), partitions);
-        group.heard(request.memberId());
+        boolean hasSession = terms.isTransactional() || request.generationIdOrMemberEpoch() >= 0;
+        KafkaError error =
+                partitions.isEmpty() && !hasSession ? KafkaError.NONE : admit(coordinator, request, terms, partitions);
+        if (partitions.isEmpty() && error != KafkaError.NONE) {
+            // Kafka reports only the unknown topics. A client that outlives reset() would retry that until its timeout.
+            throw new Refusal(error, "the coordinator rejects the member or producer");
+        }
         return request.topics().stream()
-                .map(topic -> commit(topic, terms, destination))
+                .filter(topic -> !topic.partitions().isEmpty())
+                .map(topic -> commit(topic, terms, error, destination))
                 .toList();
+    }
+
+    private KafkaError admit(
+            Supplier<Groups> coordinator, OffsetCommitRequest request, Terms terms, List<TopicPartition> partitions) {
+        Identity client =
+                new Identity(request.memberId(), request.groupInstanceId(), request.generationIdOrMemberEpoch());
+        try {
+            Group group = find(coordinator.get(), request.groupId(), client, terms);
+            group.admitCommit(client, terms.isTransactional(), terms.version(), partitions);
+            group.heard(request.memberId());
+            return KafkaError.NONE;
+        } catch (Refusal e) {
+            // TxnOffsetCommit has STALE_MEMBER_EPOCH only in the versions with topic ids.
+            boolean isDowngraded =
+                    e.error() == KafkaError.STALE_MEMBER_EPOCH && terms.isTransactional() && !terms.hasTopicIds();
+            return isDowngraded ? KafkaError.ILLEGAL_GENERATION : e.error();
+        }
     }
 
     /** Clients without a group commit to one that they do not join. */
@@ -86,7 +107,10 @@ final class OffsetStore {
     }
 
     private OffsetCommitResponseTopic commit(
-            OffsetCommitRequestTopic asked, Terms terms, BiConsumer<TopicPartition, CommittedOffset> destination) {
+            OffsetCommitRequestTopic asked,
+            Terms terms,
+            KafkaError groupError,
+            BiConsumer<TopicPartition, CommittedOffset> destination) {
         Optional<Topic> topic = find(asked, terms);
         KafkaError missing = terms.hasTopicIds() ? KafkaError.UNKNOWN_TOPIC_ID : KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
         return new OffsetCommitResponse_OffsetCommitResponseTopicBuilder()
@@ -95,7 +119,7 @@ final class OffsetStore {
                 .partitions(asked.partitions().stream()
                         .map(partition -> new OffsetCommitResponse_OffsetCommitResponsePartitionBuilder()
                                 .partitionIndex(partition.partitionIndex())
-                                .errorCode(topic.map(known -> commit(known, partition, destination))
+                                .errorCode(topic.map(known -> commit(known, partition, groupError, destination))
                                         .orElse(missing)
                                         .code())
                                 .build())
@@ -106,9 +130,13 @@ final class OffsetStore {
     private static KafkaError commit(
             Topic topic,
             OffsetCommitRequestPartition partition,
+            KafkaError groupError,
             BiConsumer<TopicPartition, CommittedOffset> destination) {
         if (topic.partition(partition.partitionIndex()).isEmpty()) {
             return KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        if (groupError != KafkaError.NONE) {
+            return groupError;
         }
         String metadata = partition.committedMetadata() == null ? "" : partition.committedMetadata();
         if (metadata.length() > LONGEST_METADATA) {

@@ -3,9 +3,10 @@ package dev.wirecord.net.mock.group.coordinator;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.StreamsGroupDescribeRequest;
 import dev.wirecord.kafka.StreamsGroupDescribeResponse;
+import dev.wirecord.kafka.StreamsGroupDescribeResponseBuilder;
+import dev.wirecord.kafka.StreamsGroupDescribeResponse_DescribedGroupBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
 
 /** Tells administrators that there are no groups of Kafka Streams' own protocol (KIP-1071), as nobody can join one. */
 final class StreamsDescriptions implements Handlers {
@@ -16,6 +17,15 @@ final class StreamsDescriptions implements Handlers {
     }
 
     private StreamsGroupDescribeResponse describe(StreamsGroupDescribeRequest request, Caller caller) {
-        throw new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "The mock has no streams groups.");
+        return new StreamsGroupDescribeResponseBuilder()
+                .groups(request.groupIds().stream()
+                        .map(id -> new StreamsGroupDescribeResponse_DescribedGroupBuilder()
+                                .groupId(id)
+                                .errorCode((id.isEmpty() ? KafkaError.INVALID_GROUP_ID : KafkaError.GROUP_ID_NOT_FOUND)
+                                        .code())
+                                .errorMessage("The mock has no streams groups.")
+                                .build())
+                        .toList())
+                .build();
     }
 }

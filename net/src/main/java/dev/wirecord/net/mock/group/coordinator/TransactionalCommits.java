@@ -18,7 +18,7 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.OffsetTransactions;
 import dev.wirecord.net.mock.Refusal;
-import dev.wirecord.net.mock.group.GroupOffsets;
+import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
 
@@ -27,6 +27,7 @@ final class TransactionalCommits implements Handlers {
 
     private static final int FIRST_WITH_TOPIC_IDS = 6;
     private static final int FIRST_THAT_ADDS_GROUPS = 5;
+    private static final int FIRST_WITH_ABORTABLE = 4;
 
     private final Access access;
     private final OffsetStore store;
@@ -48,7 +49,7 @@ final class TransactionalCommits implements Handlers {
         apis.answer(TxnOffsetCommitRequest.class, this::commit);
     }
 
-    private TxnOffsetCommitResponse commit(TxnOffsetCommitRequest request, Caller caller) {
+    private Groups requireTransaction(TxnOffsetCommitRequest request, Caller caller) {
         Groups groups = access.requireNamed(caller, request.groupId());
         KafkaError error = transactions.admit(
                 request.transactionalId(),
@@ -57,30 +58,26 @@ final class TransactionalCommits implements Handlers {
                 request.groupId(),
                 caller.version() >= FIRST_THAT_ADDS_GROUPS);
         if (error != KafkaError.NONE) {
-            throw new Refusal(error, "The producer has no such transaction.");
+            throw new Refusal(
+                    VersionedErrors.ofVerification(error, caller.version() >= FIRST_WITH_ABORTABLE),
+                    "The producer has no such transaction.");
         }
-        return new TxnOffsetCommitResponseBuilder()
-                .topics(commit(groups, request, caller.version()).stream()
-                        .map(TransactionalCommits::response)
-                        .toList())
-                .build();
+        return groups;
     }
 
-    private List<OffsetCommitResponseTopic> commit(Groups groups, TxnOffsetCommitRequest request, int version) {
-        boolean hasTopicIds = version >= FIRST_WITH_TOPIC_IDS;
+    private TxnOffsetCommitResponse commit(TxnOffsetCommitRequest request, Caller caller) {
+        boolean hasTopicIds = caller.version() >= FIRST_WITH_TOPIC_IDS;
         KafkaError unknownGroup = hasTopicIds ? KafkaError.GROUP_ID_NOT_FOUND : KafkaError.ILLEGAL_GENERATION;
-        GroupOffsets offsets = groups.offsets(request.groupId());
-        try {
-            return store.commit(
-                    groups,
-                    plain(request),
-                    new OffsetStore.Terms(version, true, hasTopicIds, unknownGroup),
-                    (partition, offset) -> offsets.commitLater(request.producerId(), partition, offset));
-        } catch (Refusal e) {
-            throw e.error() == KafkaError.STALE_MEMBER_EPOCH && !hasTopicIds
-                    ? new Refusal(KafkaError.ILLEGAL_GENERATION, "The member's epoch is over.")
-                    : e;
-        }
+        List<OffsetCommitResponseTopic> results = store.commit(
+                () -> requireTransaction(request, caller),
+                plain(request),
+                new OffsetStore.Terms(caller.version(), true, hasTopicIds, unknownGroup),
+                (partition, offset) -> access.groups()
+                        .offsets(request.groupId())
+                        .commitLater(request.producerId(), partition, offset));
+        return new TxnOffsetCommitResponseBuilder()
+                .topics(results.stream().map(TransactionalCommits::response).toList())
+                .build();
     }
 
     /** The same offsets, as if they were committed without a transaction. */
