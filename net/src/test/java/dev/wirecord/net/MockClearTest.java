@@ -180,6 +180,21 @@ class MockClearTest {
     }
 
     @Test
+    void anOpenTransactionStillTimesOutWhenTheTimeGoesBack() throws Exception {
+        kafka.advance(Duration.ofDays(1));
+        try (KafkaProducer<String, String> producer =
+                producer(Map.of("transactional.id", "tx", "transaction.timeout.ms", 1000))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("t", "abandoned")).get();
+
+            kafka.clear();
+
+            assertEquals("new", kafka.topic("t").add("new").await(1, TIMEOUT).get(0).value());
+        }
+    }
+
+    @Test
     void aShareConsumerAcknowledgesClearedRecordsAndGoesOn() throws Exception {
         kafka.group("g").configure(Map.of("share.auto.offset.reset", "earliest"));
         try (KafkaShareConsumer<String, String> consumer =

@@ -24,9 +24,6 @@ public final class Transactions implements OffsetTransactions {
 
     private static final Logger LOG = System.getLogger(Transactions.class.getName());
 
-    /** Timers and the time of day do not run alike. */
-    private static final long SLACK_MS = 50;
-
     private final Topics topics;
     private final Clock clock;
     private final ClusterLock lock;
@@ -120,14 +117,22 @@ public final class Transactions implements OffsetTransactions {
             boolean isNew = transaction.state() != Transaction.State.ONGOING;
             add.accept(transaction);
             if (isNew) {
-                watch(transaction);
+                watch(transactionalId, transaction);
             }
         }
         return KafkaError.NONE;
     }
 
-    private void watch(Transaction transaction) {
-        Future<?> unused = clock.after(Duration.ofMillis(transaction.timeoutMs() + SLACK_MS), this::abortOverdue);
+    /** Aborts a transaction after its timeout in real time. The cluster's time can go back meanwhile, when it is reset. */
+    private void watch(String transactionalId, Transaction transaction) {
+        long start = transaction.startTime();
+        Future<?> unused = clock.after(Duration.ofMillis(transaction.timeoutMs()), () -> {
+            if (transaction.equals(byId.get(transactionalId))
+                    && transaction.state() == Transaction.State.ONGOING
+                    && transaction.startTime() == start) {
+                abort(transaction);
+            }
+        });
     }
 
     /** Aborts the transactions that are open for too long, and fences their producers. */
@@ -136,9 +141,13 @@ public final class Transactions implements OffsetTransactions {
         for (Transaction transaction : byId.values()) {
             if (transaction.state() == Transaction.State.ONGOING
                     && now - transaction.startTime() > transaction.timeoutMs()) {
-                tell(transaction.end(false, true));
+                abort(transaction);
             }
         }
+    }
+
+    private void abort(Transaction transaction) {
+        tell(transaction.end(false, true));
     }
 
     /** Writes the end of a transaction to all partitions that have records of it, and tells the groups. */
