@@ -20,6 +20,9 @@
     <!-- Before flexible versions, PRODUCER_FENCED and per-record errors. -->
     <oldest-clients.version>2.3.1</oldest-clients.version>
     <older-clients>${project.build.directory}/older-clients</older-clients>
+    <!-- The version that Kafka's brokers use. -->
+    <re2j.version>1.8</re2j.version>
+    <relocated-re2j>${project.build.directory}/re2j/relocated.jar</relocated-re2j>
   </properties>
 
   <dependencies>
@@ -71,6 +74,61 @@
 
   <build>
     <plugins>
+      <!-- RE2/J has no module descriptor, so jlink would reject it as a dependency. It is relocated into target/classes before
+           compilation: shading the finished jar would drop module-info.class, and would not happen in "mvn test". -->
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate-re2j</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <phase>generate-sources</phase>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>com.google.re2j:re2j</include>
+                </includes>
+                <excludes>
+                  <exclude>${project.groupId}:${project.artifactId}</exclude>
+                </excludes>
+              </artifactSet>
+              <extraArtifacts>
+                <extraArtifact>com.google.re2j:re2j:${re2j.version}</extraArtifact>
+              </extraArtifacts>
+              <relocations>
+                <relocation>
+                  <pattern>com.google.re2j</pattern>
+                  <shadedPattern>dev.wirecord.net.internal.re2j</shadedPattern>
+                </relocation>
+              </relocations>
+              <outputFile>${relocated-re2j}</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>unpack-re2j</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <target>
+                <unzip src="${relocated-re2j}" dest="${project.build.outputDirectory}">
+                  <patternset includes="**/*.class"/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -69,6 +69,39 @@
               <outputFile>target/actual.txt</outputFile>
             </configuration>
           </execution>
+          <execution>
+            <id>jlink</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/jlink</executable>
+              <arguments>
+                <argument>--module-path</argument>
+                <modulepath/>
+                <argument>--add-modules</argument>
+                <argument>org.example.cluster</argument>
+                <argument>--output</argument>
+                <argument>target/image</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>image</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.build.directory}/image/bin/java</executable>
+              <arguments>
+                <argument>--module</argument>
+                <argument>org.example.cluster/org.example.cluster.Main</argument>
+              </arguments>
+              <outputFile>target/image.txt</outputFile>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -2,8 +2,9 @@ package dev.wirecord.net.mock.group.consumer;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest;
+import dev.wirecord.net.internal.re2j.Pattern;
+import dev.wirecord.net.internal.re2j.PatternSyntaxException;
 import dev.wirecord.net.mock.Refusal;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a heartbeat makes sense, whatever the group is like. */
@@ -50,11 +51,11 @@ public final class HeartbeatCheck {
 
     private static void requirePattern(String regex) {
         try {
-            Re2Pattern.compile(regex);
+            Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
             throw new Refusal(
                     KafkaError.INVALID_REGULAR_EXPRESSION,
-                    "\"" + regex + "\" is no pattern of RE2: " + e.getDescription() + ".");
+                    "\"" + regex + "\" is not a valid RE2 regular expression: " + e.getDescription());
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.wirecord.net.mock.group.consumer;
 
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest;
+import dev.wirecord.net.internal.re2j.Pattern;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Which topics a member wants to read. */
@@ -24,7 +24,7 @@ final class Subscription {
     Subscription(Set<String> names, String regex) {
         this.names = names;
         this.regex = regex;
-        this.pattern = regex.isEmpty() ? null : Re2Pattern.compile(regex);
+        this.pattern = regex.isEmpty() ? null : Pattern.compile(regex);
     }
 
     /** What a member reads from now on; empty when it does not say. */
