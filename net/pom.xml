@@ -58,13 +58,13 @@
       <artifactId>kafka_2.13</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Without a binding a broker that fails to start says nothing. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Without a binding a broker that fails to start says nothing. -->
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j-impl</artifactId>

@@ -190,7 +190,8 @@ class MockClearTest {
 
             kafka.clear();
 
-            assertEquals("new", kafka.topic("t").add("new").await(1, TIMEOUT).get(0).value());
+            assertEquals(
+                    "new", kafka.topic("t").add("new").await(1, TIMEOUT).get(0).value());
         }
     }
 

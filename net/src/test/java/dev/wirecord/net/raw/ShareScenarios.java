@@ -36,10 +36,11 @@ final class ShareScenarios {
     private static void unknownGroups(Session s) throws Exception {
         s.send(STREAMS_GROUP_DESCRIBE, "{group_ids: ['$n', '$n', '']}");
         s.send(SHARE_GROUP_DESCRIBE, "{group_ids: ['$n', '$n', '']}");
-        s.sendWithKnownDifference(
+        s.send(DESCRIBE_SHARE_GROUP_OFFSETS, "{groups: [{group_id: '$n'}]}");
+        s.send(DESCRIBE_SHARE_GROUP_OFFSETS, "{groups: [{group_id: '$n', topics: null}]}");
+        s.send(
                 DESCRIBE_SHARE_GROUP_OFFSETS,
-                "{groups: [{group_id: '$n'}]}",
-                "the mock reports GROUP_ID_NOT_FOUND, where Kafka has an empty result");
+                "{groups: [{group_id: '$n', topics: [{topic_name: '$n', partitions: [0]}]}]}");
         s.send(DELETE_SHARE_GROUP_OFFSETS, "{group_id: '$n', topics: [{topic_name: '$n'}]}");
     }
 

@@ -70,7 +70,8 @@ final class ShareOffsets implements Handlers {
                         .groupId(asked.groupId());
         try {
             access.requireNamed(caller, asked.groupId());
-            ShareGroup group = shares.find(asked.groupId());
+            // Kafka reads the share state without looking for the group.
+            Optional<ShareGroup> group = shares.lookUp(asked.groupId());
             return result.topics(asked.topics() == null ? all(group) : some(group, asked))
                     .build();
         } catch (Refusal e) {
@@ -80,14 +81,15 @@ final class ShareOffsets implements Handlers {
         }
     }
 
-    private List<DescribeShareGroupOffsetsResponseTopic> all(ShareGroup group) {
+    private List<DescribeShareGroupOffsetsResponseTopic> all(Optional<ShareGroup> group) {
         return topics.all().stream()
                 .map(topic -> describe(
                         group,
                         topic,
                         IntStream.range(0, topic.partitions().size())
                                 .boxed()
-                                .filter(partition -> group.find(new TopicIdPartition(topic.id(), partition))
+                                .filter(partition -> group.flatMap(
+                                                found -> found.find(new TopicIdPartition(topic.id(), partition)))
                                         .isPresent())
                                 .toList()))
                 .filter(topic -> !topic.partitions().isEmpty())
@@ -95,7 +97,7 @@ final class ShareOffsets implements Handlers {
     }
 
     private List<DescribeShareGroupOffsetsResponseTopic> some(
-            ShareGroup group, DescribeShareGroupOffsetsRequestGroup asked) {
+            Optional<ShareGroup> group, DescribeShareGroupOffsetsRequestGroup asked) {
         return asked.topics().stream()
                 .map(wanted -> topics.find(wanted.topicName())
                         .map(topic -> describe(group, topic, wanted.partitions()))
@@ -103,23 +105,21 @@ final class ShareOffsets implements Handlers {
                                 new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseTopicBuilder()
                                         .topicName(wanted.topicName())
                                         .partitions(wanted.partitions().stream()
-                                                .map(partition ->
-                                                        missing(partition, KafkaError.UNKNOWN_TOPIC_OR_PARTITION))
+                                                .map(ShareOffsets::missing)
                                                 .toList())
                                         .build()))
                 .toList();
     }
 
-    private static DescribeShareGroupOffsetsResponsePartition missing(int partition, KafkaError error) {
+    private static DescribeShareGroupOffsetsResponsePartition missing(int partition) {
         return new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponsePartitionBuilder()
                 .partitionIndex(partition)
                 .startOffset(-1)
-                .errorCode(error.code())
                 .build();
     }
 
     private static DescribeShareGroupOffsetsResponseTopic describe(
-            ShareGroup group, Topic topic, List<Integer> partitions) {
+            Optional<ShareGroup> group, Topic topic, List<Integer> partitions) {
         return new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseTopicBuilder()
                 .topicName(topic.name())
                 .topicId(topic.id())
@@ -129,9 +129,10 @@ final class ShareOffsets implements Handlers {
                 .build();
     }
 
-    private static DescribeShareGroupOffsetsResponsePartition describe(ShareGroup group, Topic topic, int index) {
+    private static DescribeShareGroupOffsetsResponsePartition describe(
+            Optional<ShareGroup> group, Topic topic, int index) {
         return topic.partition(index)
-                .flatMap(partition -> group.find(new TopicIdPartition(topic.id(), index))
+                .flatMap(partition -> group.flatMap(found -> found.find(new TopicIdPartition(topic.id(), index)))
                         .map(records ->
                                 new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponsePartitionBuilder()
                                         .partitionIndex(index)
@@ -139,7 +140,7 @@ final class ShareOffsets implements Handlers {
                                         .leaderEpoch(partition.leader().epoch())
                                         .lag(records.left(partition.log().endOffset()))
                                         .build()))
-                .orElseGet(() -> missing(index, KafkaError.NONE));
+                .orElseGet(() -> missing(index));
     }
 
     private AlterShareGroupOffsetsResponse alter(AlterShareGroupOffsetsRequest request, Caller caller) {
