@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("exports") // callers do not need JSpecify
 public final class MockTopic {
 
+    /** As in CreateTopics. */
+    private static final int DEFAULT_PARTITIONS = -1;
+
     private final String name;
     private final Topics topics;
     private final Placement placement;
@@ -89,7 +92,7 @@ public final class MockTopic {
      * Adds a record to the partition that the Java producer chooses for its key, or to partition 0 if the key is null. Key and
      * value are text in UTF-8, and a null value is a tombstone.
      *
-     * @throws IllegalArgumentException if a broker would reject the record
+     * @throws IllegalArgumentException if a broker would reject the record or the topic name
      */
     public MockTopic produce(@Nullable String key, @Nullable String value) {
         return produce(bytes(key), bytes(value));
@@ -121,7 +124,13 @@ public final class MockTopic {
     public MockTopic produce(
             Instant timestamp, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
         Records batch = batch(timestamp, key, value, headers);
-        return append(batch, partitions -> key == null ? 0 : KeyPartitioner.partition(key, partitions));
+        return lock.call(() -> {
+            if (!exists()) {
+                // Unlike append, this validates the name. No client could read a topic with an invalid one.
+                create(DEFAULT_PARTITIONS);
+            }
+            return append(batch, partitions -> key == null ? 0 : KeyPartitioner.partition(key, partitions));
+        });
     }
 
     /** Adds a record without a key to partition 0. Its value is text in UTF-8, or null for a tombstone. */

@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.codec.MessageCodec;
@@ -109,6 +110,14 @@ class MockTopicTest {
         topic.records().get(0).record().value().get(stored);
         assertArrayEquals(expected, stored);
         assertEquals("0@1 k=null", topic.records().get(1).toString());
+    }
+
+    @Test
+    void produceDoesNotCreateATopicWithAnInvalidName() {
+        MockTopic topic = kafka.topic("${orders.topic}");
+
+        assertThrows(IllegalArgumentException.class, () -> topic.produce("k", "v"));
+        assertFalse(topic.exists());
     }
 
     @Test
