@@ -28,6 +28,9 @@ final class MockSetup {
 
     private static final int MAX_PORT = 0xffff;
 
+    /** A name or an IPv4 address, or else an IPv6 address, which has at least two colons. */
+    private static final String HOST = "[^\\s:/,\\[\\]]+|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*(%\\w+)?";
+
     private final MockOptions flags;
     private final CommandLine command;
     private final MockBrokerBuilder builder = MockBroker.builder().history(false);
@@ -63,7 +66,11 @@ final class MockSetup {
         } catch (UnknownHostException e) {
             throw new ParameterException(command, "--bind must be a host or an IP address, but was " + flags.bind, e);
         }
-        require(flags.advertisedHost == null || !flags.advertisedHost.isBlank(), "--advertised-host must not be empty");
+        // Kafka's advertised.listeners has a scheme and a port, which no client could resolve as part of a host.
+        require(
+                flags.advertisedHost == null || flags.advertisedHost.matches(HOST),
+                "--advertised-host must be a host or an IP address without scheme and port, but was \""
+                        + flags.advertisedHost + "\"");
         set("--advertised-host", flags.advertisedHost, builder::advertisedHost);
         set("--max-request-bytes", flags.maxRequestBytes, builder::maxRequestBytes);
         set("--max-connections", flags.maxConnections, builder::maxConnections);
