@@ -8,6 +8,7 @@ import dev.wirecord.net.rule.Moment;
 import dev.wirecord.net.rule.Rule;
 import dev.wirecord.net.rule.Rules;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class FaultRule {
     private final Duration outage;
     private final LeaderMoves leaderMoves = new LeaderMoves();
     private volatile @Nullable String ruleDescription;
+    private volatile @Nullable Rules rules;
 
     /** The action as source; null until the fault fires. */
     private volatile @Nullable String firedAction;
@@ -57,6 +59,7 @@ final class FaultRule {
         }
         // The text after the last comma is the number of requests so far.
         ruleDescription = rule.toString().replaceFirst("[^,]*$", "");
+        rules = kafka.rules();
         return kafka;
     }
 
@@ -116,7 +119,18 @@ final class FaultRule {
                 && failure.getCause() == null
                 && stack.length > 0
                 && stack[0].getClassName().equals(Rules.class.getName())
-                && String.valueOf(failure.getMessage()).contains(description);
+                && String.valueOf(failure.getMessage()).contains(description)
+                // One of the test's own rules can have the same description.
+                && (!hasFired() || haveAllRulesApplied());
+    }
+
+    private boolean haveAllRulesApplied() {
+        try {
+            Objects.requireNonNull(rules).verify();
+            return true;
+        } catch (AssertionError e) {
+            return false;
+        }
     }
 
     /** Returns the statement that injects the fault into a mock named {@code kafka}, once the fault has fired. */

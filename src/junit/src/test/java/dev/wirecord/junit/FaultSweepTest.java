@@ -175,6 +175,7 @@ class FaultSweepTest {
     @Test
     void verifyStillFailsForTheTestsOwnRule() {
         assertEquals(List.of(FIRST), sweep("ownRuleNotReached").names(Status.FAILED));
+        assertEquals(List.of(FIRST), sweep("ownRuleLikeTheFaultNotReached").names(Status.FAILED));
     }
 
     @Test

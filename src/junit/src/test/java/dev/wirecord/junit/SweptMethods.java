@@ -91,6 +91,18 @@ final class SweptMethods {
     }
 
     @FaultSweep
+    void ownRuleLikeTheFaultNotReached(MockBroker kafka) {
+        kafka.on(ListGroupsRequest.class)
+                .where(request -> request.statesFilter().contains("Empty"))
+                .onCall(1)
+                .fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
+        if (listGroups(kafka, "Stable")) {
+            listGroups(kafka, "Empty");
+        }
+        kafka.verify();
+    }
+
+    @FaultSweep
     @Timeout(3)
     void hangs(MockBroker kafka) throws InterruptedException {
         if (!listGroups(kafka, "Stable")) {
