@@ -104,6 +104,26 @@ class RuleSelectorsTest {
     }
 
     @Test
+    void rulesForTwoTopicsBothApplyToOneRequest() throws IOException {
+        broker.on(ProduceRequest.class).forTopic("orders").fail(TOPIC_AUTHORIZATION_FAILED);
+        broker.on(ProduceRequest.class).forTopic("invoices").fail(NOT_LEADER_OR_FOLLOWER);
+
+        assertEquals(
+                Map.of("orders", TOPIC_AUTHORIZATION_FAILED, "invoices", NOT_LEADER_OR_FOLLOWER),
+                produce(13, "orders", "invoices"));
+        assertEquals(List.of(0, 0), counts());
+    }
+
+    @Test
+    void twoRulesForOneTopicDoNotFailAnother() throws IOException {
+        broker.on(ProduceRequest.class).forTopic("orders").fail(TOPIC_AUTHORIZATION_FAILED);
+        broker.on(ProduceRequest.class).forTopic("orders").fail(NOT_LEADER_OR_FOLLOWER);
+
+        assertEquals(Map.of("orders", NOT_LEADER_OR_FOLLOWER, "invoices", NONE), produce(13, "orders", "invoices"));
+        assertEquals(List.of(0, 1), counts());
+    }
+
+    @Test
     void aWholeRequestFailsAfterItTookEffect() throws IOException {
         broker.on(ProduceRequest.class).failAfterHandling(REQUEST_TIMED_OUT);
 

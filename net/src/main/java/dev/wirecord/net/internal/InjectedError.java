@@ -1,7 +1,6 @@
 package dev.wirecord.net.internal;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.schema.EntityType;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -10,11 +9,17 @@ import java.util.function.Function;
  * An error that {@code Action.Fail} cannot describe. {@code Action} is sealed and released, so this travels as the handler of an
  * {@code Action.Answer}, where the pipeline recognizes it.
  *
- * @param names the topics or groups that fail; empty for the whole request
+ * @param topics the topics that fail; if empty, the groups fail
+ * @param groups the groups that fail, or whose topics do; if both sets are empty, the whole request fails
  * @param isAfterHandling whether the request takes effect all the same
  */
-public record InjectedError<R>(KafkaError error, EntityType type, Set<String> names, boolean isAfterHandling)
+public record InjectedError<R>(KafkaError error, Set<String> topics, Set<String> groups, boolean isAfterHandling)
         implements Function<Object, CompletionStage<R>> {
+
+    /** Returns whether the error is restricted to some topics or groups. */
+    public boolean isScoped() {
+        return !topics.isEmpty() || !groups.isEmpty();
+    }
 
     @Override
     public CompletionStage<R> apply(Object request) {

@@ -2,6 +2,7 @@ package dev.wirecord.net.internal;
 
 import dev.wirecord.schema.EntityType;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** A request as the pipeline passes it to the rules: its record, and what the record alone does not show. */
 public interface RuleInput {
@@ -13,4 +14,7 @@ public interface RuleInput {
      * session. The first call can block, while it asks the broker for topic names.
      */
     Set<String> names(EntityType type);
+
+    /** Receives a check of whether the rules have been reset since they were evaluated for this request. */
+    default void trackReset(BooleanSupplier wereReset) {}
 }

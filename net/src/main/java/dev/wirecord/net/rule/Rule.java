@@ -85,7 +85,7 @@ public final class Rule<Q, R> {
 
     /**
      * Restricts the rule to requests for a topic: by name, by id, or through their fetch session. {@link #fail} and {@link
-     * #failAfterHandling} then fail only that topic, where the response has an element for it; other actions apply to the whole
+     * #failAfterHandling} then fail only that topic, where the response has an error code for it; other actions apply to the whole
      * request. A pattern, or a request for all topics, does not match. A {@code KafkaServer} cannot resolve ids.
      */
     public Rule<Q, R> forTopic(String name) {
@@ -93,16 +93,20 @@ public final class Rule<Q, R> {
         return select(() -> selection.addTopic(name));
     }
 
-    /** Restricts the rule to requests for a group. Without {@link #forTopic}, errors spare the request's other groups. */
+    /** Restricts the rule to requests for a group. Errors do not affect the request's other groups. */
     public Rule<Q, R> forGroup(String groupId) {
         requireName(groupId, "groupId");
         return select(() -> selection.addGroup(groupId));
     }
 
-    /** Restricts the rule to requests with this {@code client.id} in their header. */
+    /**
+     * Restricts the rule to requests with this {@code client.id} in their header.
+     *
+     * @throws IllegalStateException if the rule already has a client id
+     */
     public Rule<Q, R> forClient(String clientId) {
         Objects.requireNonNull(clientId, "clientId");
-        return select(() -> selection.addClient(clientId));
+        return select(() -> selection.client(clientId));
     }
 
     /**

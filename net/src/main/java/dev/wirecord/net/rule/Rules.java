@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -41,6 +42,8 @@ public final class Rules {
 
     /** Asked for with every request, so it is made when rules come and go. */
     private volatile Set<Class<?>> types = Set.of();
+
+    private final AtomicInteger resets = new AtomicInteger();
 
     /** No rules. */
     public Rules() {}
@@ -89,6 +92,8 @@ public final class Rules {
     private Iterator<Decision<Object, Object>> evaluate(Object request, Supplier<RequestContext> context) {
         RuleInput input = request instanceof RuleInput given ? given : new RecordOnly(request);
         Class<?> type = input.body().getClass();
+        int resetsBefore = resets.get();
+        input.trackReset(() -> resets.get() != resetsBefore);
         if (request == input && rules.stream().anyMatch(rule -> rule.type() == type && rule.needsTopics())) {
             // The lookup waits for the broker, which must not hold up the other connections.
             input.names(EntityType.TOPIC_NAME);
@@ -182,6 +187,7 @@ public final class Rules {
     /** Takes all rules back. */
     public synchronized void reset() {
         rules.clear();
+        resets.incrementAndGet();
         conditionLocks.clear();
         types = Set.of();
         notifyAll();

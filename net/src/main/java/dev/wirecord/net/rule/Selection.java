@@ -19,7 +19,7 @@ final class Selection {
 
     private final Set<String> topics = new LinkedHashSet<>();
     private final Set<String> groups = new LinkedHashSet<>();
-    private final Set<String> clients = new LinkedHashSet<>();
+    private @Nullable String client;
     private int onCall;
     private int times;
     private @Nullable Duration period;
@@ -35,8 +35,12 @@ final class Selection {
         groups.add(id);
     }
 
-    void addClient(String id) {
-        clients.add(id);
+    void client(String id) {
+        if (client != null) {
+            throw new IllegalStateException(
+                    "forClient was already called, and a request has only one client id: add one rule for each client");
+        }
+        client = id;
     }
 
     void onCall(int call) {
@@ -57,7 +61,7 @@ final class Selection {
 
     /** Returns whether a request is from the selected client, and has the selected topics and groups. */
     boolean matches(RuleInput request, Supplier<RequestContext> context) {
-        return (clients.isEmpty() || clients.equals(Set.of(context.get().clientId())))
+        return (client == null || client.equals(context.get().clientId()))
                 && (groups.isEmpty() || request.names(EntityType.GROUP_ID).containsAll(groups))
                 && (topics.isEmpty() || request.names(EntityType.TOPIC_NAME).containsAll(topics));
     }
@@ -84,9 +88,7 @@ final class Selection {
             return new Action.Fail<>(error);
         }
         return new Action.Answer<>(
-                hasTopics()
-                        ? new InjectedError<R>(error, EntityType.TOPIC_NAME, Set.copyOf(topics), isAfterHandling)
-                        : new InjectedError<R>(error, EntityType.GROUP_ID, Set.copyOf(groups), isAfterHandling));
+                new InjectedError<R>(error, Set.copyOf(topics), Set.copyOf(groups), isAfterHandling));
     }
 
     /** Returns the selectors as they were written, each after a comma, and the count. */
@@ -95,8 +97,8 @@ final class Selection {
         StringBuilder text = new StringBuilder();
         topics.forEach(name -> text.append(", forTopic(\"").append(name).append("\")"));
         groups.forEach(id -> text.append(", forGroup(\"").append(id).append("\")"));
-        clients.forEach(id -> text.append(", forClient(\"").append(id).append("\")"));
         return text
+                + (client == null ? "" : ", forClient(\"" + client + "\")")
                 + (onCall == 0 ? "" : ", onCall(" + onCall + ")")
                 + (times == 0 ? "" : ", times(" + times + ")")
                 + (period == null ? "" : ", during(" + period + ")")

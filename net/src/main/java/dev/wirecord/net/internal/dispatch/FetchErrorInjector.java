@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class FetchErrorInjector {
 
     private int apiKey;
     private @Nullable KafkaError owed;
+    private BooleanSupplier isOwedCancelled = () -> false;
 
     FetchErrorInjector(ResponseFactory responses) {
         this.responses = responses;
@@ -77,21 +79,24 @@ final class FetchErrorInjector {
             return Optional.empty();
         }
         owed = null;
-        return Optional.of(error);
+        // An error must not outlive its rule, and reach the next test.
+        return isOwedCancelled.getAsBoolean() ? Optional.empty() : Optional.of(error);
     }
 
     /** Returns the error for a request now, so that the client comes to see the given one. */
-    KafkaError first(Object request, KafkaError error) {
+    KafkaError first(RequestEntities entities, KafkaError error) {
+        Object request = entities.body();
         if (request instanceof FetchRequest fetch && fetch.sessionEpoch() > 0) {
-            return later(ApiKeys.FETCH, error, KafkaError.FETCH_SESSION_ID_NOT_FOUND);
+            return later(ApiKeys.FETCH, entities, error, KafkaError.FETCH_SESSION_ID_NOT_FOUND);
         }
         if (request instanceof ShareFetchRequest fetch && fetch.shareSessionEpoch() > 0) {
-            return later(ApiKeys.SHARE_FETCH, error, KafkaError.SHARE_SESSION_NOT_FOUND);
+            return later(ApiKeys.SHARE_FETCH, entities, error, KafkaError.SHARE_SESSION_NOT_FOUND);
         }
         return error;
     }
 
-    private KafkaError later(int api, KafkaError error, KafkaError now) {
+    private KafkaError later(int api, RequestEntities entities, KafkaError error, KafkaError now) {
+        isOwedCancelled = entities.wereRulesReset();
         apiKey = api;
         owed = error;
         return now;
@@ -100,7 +105,7 @@ final class FetchErrorInjector {
     /** Fails some topics of a request; empty if it is not one of Kafka's own fetch requests. */
     Optional<CompletionStage<Response>> failTopics(
             Request request, InjectedError<?> injected, RequestEntities entities, Handler next) throws IOException {
-        Predicate<TopicKey> fails = topic -> injected.names().contains(entities.nameOf(topic));
+        Predicate<TopicKey> fails = topic -> injected.topics().contains(entities.nameOf(topic));
         Object body = request.decode().body();
         if (body instanceof FetchRequest) {
             // A Fetch changes nothing, so the broker may as well see it.

@@ -5,14 +5,20 @@ import dev.wirecord.entity.Entities;
 import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.entity.PartialRejection;
+import dev.wirecord.kafka.CreateAclsRequest;
+import dev.wirecord.kafka.CreateAclsResponse;
+import dev.wirecord.kafka.CreateAclsResponseBuilder;
 import dev.wirecord.net.internal.InjectedError;
 import dev.wirecord.schema.EntityType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Fails some topics or groups of one request, and lets the others succeed. As a mapper it drops those that fail. */
@@ -21,6 +27,11 @@ final class PartialFailure implements EntityMapper {
     private final Dispatcher dispatcher;
     private final InjectedError<?> injected;
     private final RequestEntities entities;
+
+    /** The group that the walk of a message is in. Every message names a group before its topics. */
+    private @Nullable String group;
+
+    private boolean hasMatched;
 
     PartialFailure(Dispatcher dispatcher, InjectedError<?> injected, RequestEntities entities) {
         this.dispatcher = dispatcher;
@@ -34,7 +45,8 @@ final class PartialFailure implements EntityMapper {
         PartialRejection rejection =
                 PartialRejection.of(dispatcher.registry(), frame, this::errorOf).orElse(null);
         if (rejection == null) {
-            return Optional.empty();
+            // A newer rule may have removed the selected elements already. The rest must not fail in their place.
+            return hasMatched ? Optional.empty() : Optional.of(next.handle(request));
         }
         Optional<ByteBuffer> remaining = rejection.remainingRequest();
         request.requireWholeResponse();
@@ -47,9 +59,33 @@ final class PartialFailure implements EntityMapper {
         if (!injected.isAfterHandling()) {
             return Optional.of(forward(request.derive(remaining.get()), next, rejection::merge));
         }
+        if (request.decode().body() instanceof CreateAclsRequest all) {
+            CreateAclsRequest kept =
+                    (CreateAclsRequest) request.derive(remaining.get()).decode().body();
+            Handler dropping = passed -> next.handle(passed)
+                    .thenApply(response -> dispatcher
+                            .responses()
+                            .edit(passed, response, body -> keep(all, kept, (CreateAclsResponse) body)));
+            return Optional.of(forward(request, dropping, rejection::merge));
+        }
         Entities walker = new Entities(dispatcher.registry());
         return Optional.of(forward(
                 request, next, response -> rejection.merge(FilterStage.join(walker.rename(frame, response, this)))));
+    }
+
+    /** Drops results by position, because those of CreateAcls have no names for the mapper. */
+    private static CreateAclsResponse keep(CreateAclsRequest all, CreateAclsRequest kept, CreateAclsResponse response) {
+        Set<CreateAclsRequest.AclCreation> creations = new HashSet<>(kept.creations());
+        return CreateAclsResponseBuilder.from(response)
+                .results(IntStream.range(
+                                0,
+                                Math.min(
+                                        all.creations().size(),
+                                        response.results().size()))
+                        .filter(index -> creations.contains(all.creations().get(index)))
+                        .mapToObj(response.results()::get)
+                        .toList())
+                .build();
     }
 
     private CompletionStage<Response> forward(Request request, Handler next, UnaryOperator<ByteBuffer> addErrors)
@@ -67,20 +103,36 @@ final class PartialFailure implements EntityMapper {
     }
 
     private KafkaError errorOf(Entity entity) {
-        boolean fails = !entity.isPattern()
-                && entity.type() == injected.type()
-                && injected.names().contains(entities.nameOf(entity));
+        // Without selected topics there is no reason to look up their ids.
+        if (entity.type() == EntityType.TOPIC_NAME && injected.topics().isEmpty()) {
+            return KafkaError.NONE;
+        }
+        boolean fails = !entity.isPattern() && visit(entity.type(), entities.nameOf(entity));
+        hasMatched |= fails;
         return fails ? injected.error() : KafkaError.NONE;
+    }
+
+    /** Notes the next entity of a message, and returns whether it fails. */
+    private boolean visit(EntityType type, String name) {
+        if (type == EntityType.GROUP_ID) {
+            group = name;
+            return injected.topics().isEmpty() && injected.groups().contains(name);
+        }
+        return type == EntityType.TOPIC_NAME
+                && injected.topics().contains(name)
+                && (group == null
+                        || injected.groups().isEmpty()
+                        || injected.groups().contains(group));
     }
 
     @Override
     public @Nullable String map(EntityType type, String name) {
-        return type == injected.type() && injected.names().contains(name) ? null : name;
+        return visit(type, name) ? null : name;
     }
 
     @Override
     public boolean keepsTopicId(UUID id) {
-        return injected.type() != EntityType.TOPIC_NAME || !injected.names().contains(entities.nameOf(TopicKey.of(id)));
+        return injected.topics().isEmpty() || !visit(EntityType.TOPIC_NAME, entities.nameOf(TopicKey.of(id)));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class RequestEntities implements RuleInput {
     private @Nullable List<Entity> listed;
     private @Nullable List<TopicKey> topics;
     private @Nullable Map<UUID, String> topicNames;
+    private BooleanSupplier wereRulesReset = () -> false;
 
     /**
      * Creates an instance that has read nothing yet.
@@ -56,6 +58,16 @@ final class RequestEntities implements RuleInput {
             listed().stream().filter(entity -> entity.type() == type).forEach(entity -> names.add(nameOf(entity)));
         }
         return names;
+    }
+
+    @Override
+    public void trackReset(BooleanSupplier wereReset) {
+        wereRulesReset = wereReset;
+    }
+
+    /** Returns a check that does not keep the request in memory. */
+    BooleanSupplier wereRulesReset() {
+        return wereRulesReset;
     }
 
     /** Returns the name of an entity of this request, or "" for an unknown topic id. */

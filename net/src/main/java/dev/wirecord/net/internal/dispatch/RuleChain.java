@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 public final class RuleChain implements Handler {
     /** What happens after the newest matching rule, if that does not respond itself. */
     public enum Precedence {
-        /** The request goes to the terminal. */
+        /** The request goes to the terminal, unless the rule fails only some of its topics or groups. */
         NEWEST_ONLY,
         /** The request goes to the next older rule, and after the oldest to the terminal. */
         FALL_THROUGH
@@ -55,8 +55,7 @@ public final class RuleChain implements Handler {
     public CompletionStage<Response> handle(Request request) throws IOException {
         Optional<SessionPartitions> session = fetchErrors.track(request);
         Optional<KafkaError> owed = fetchErrors.owed(request.exchange());
-        // An error must not outlive its rule, and reach the next test.
-        if (owed.isPresent() && dispatcher.hasRules(request.id())) {
+        if (owed.isPresent()) {
             return responses.error(request, owed.get()).now();
         }
         if (request.exchange().isToken() || !dispatcher.hasRules(request.id())) {
@@ -94,19 +93,25 @@ public final class RuleChain implements Handler {
             return forward(request);
         }
         Decision<Object, Object> decision = decisions.next();
-        Iterator<Decision<Object, Object>> older =
-                precedence == Precedence.FALL_THROUGH ? decisions : Collections.emptyIterator();
+        Action<Object, Object> action = decision.action();
+        InjectedError<?> injected = action instanceof Action.Answer<Object, Object> answer
+                        && answer.answer() instanceof InjectedError<?> error
+                ? error
+                : null;
+        // A rule for one topic must not hide the rule for another, just because the client sends both in one request.
+        boolean fallsThrough = precedence == Precedence.FALL_THROUGH || (injected != null && injected.isScoped());
+        Iterator<Decision<Object, Object>> older = fallsThrough ? decisions : Collections.emptyIterator();
         Handler next = passed -> apply(passed, entities, older);
         request.session().pause(decision.delay());
 
-        Action<Object, Object> action = decision.action();
+        if (injected != null) {
+            return inject(request, injected, entities, next, older.hasNext());
+        }
         if (action instanceof Action.Answer<Object, Object> answer) {
-            return answer.answer() instanceof InjectedError<?> injected
-                    ? inject(request, injected, entities, next, older.hasNext())
-                    : answer(request, answer);
+            return answer(request, answer);
         }
         if (action instanceof Action.Fail<Object, Object> fail) {
-            return fail(request, fail.error(), false, next, older.hasNext());
+            return fail(request, entities, fail.error(), false, next, older.hasNext());
         }
         if (action instanceof Action.Disconnect<Object, Object> disconnect) {
             return disconnect(request, disconnect.moment(), next);
@@ -130,29 +135,33 @@ public final class RuleChain implements Handler {
             Request request, InjectedError<?> injected, RequestEntities entities, Handler next, boolean hasOlderRule)
             throws IOException {
         Optional<CompletionStage<Response>> partial = Optional.empty();
-        if (injected.type() == EntityType.TOPIC_NAME) {
+        if (!injected.topics().isEmpty()) {
             partial = fetchErrors.failTopics(request, injected, entities, next);
         }
-        boolean sparesOthers = injected.type() == EntityType.TOPIC_NAME
-                || (!injected.names().isEmpty() && !injected.names().containsAll(entities.names(injected.type())));
+        boolean sparesOthers = !injected.topics().isEmpty()
+                || (injected.isScoped() && !injected.groups().containsAll(entities.names(EntityType.GROUP_ID)));
         if (partial.isEmpty() && sparesOthers) {
             partial = new PartialFailure(dispatcher, injected, entities).apply(request, next);
         }
         return partial.isPresent()
                 ? partial.get()
-                : fail(request, injected.error(), injected.isAfterHandling(), next, hasOlderRule);
+                : fail(request, entities, injected.error(), injected.isAfterHandling(), next, hasOlderRule);
     }
 
     private CompletionStage<Response> fail(
-            Request request, KafkaError error, boolean isAfterHandling, Handler next, boolean hasOlderRule)
+            Request request,
+            RequestEntities entities,
+            KafkaError error,
+            boolean isAfterHandling,
+            Handler next,
+            boolean hasOlderRule)
             throws IOException {
         request.requireWholeResponse();
         if (request.id().apiKey() == ApiKeys.METADATA && (terminal.serves(ApiKeys.METADATA) || hasOlderRule)) {
             // Clients ignore a Metadata response without brokers, so the error goes into the real one.
             return next.handle(request).thenApply(response -> responses.mark(request, response, error));
         }
-        Response failure =
-                responses.error(request, fetchErrors.first(request.decode().body(), error));
+        Response failure = responses.error(request, fetchErrors.first(entities, error));
         return isAfterHandling ? next.handle(request).thenApply(failure::replace) : failure.now();
     }
 

@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.net.internal.Catalog;
@@ -21,6 +22,9 @@ import java.util.concurrent.CompletionStage;
  * that neither they nor the exchanges see the request.
  */
 final class TopicNameLookup {
+
+    /** The first version whose response has topic ids. */
+    private static final int METADATA_WITH_IDS = 10;
 
     private final TopicNames names = new TopicNames();
     private final RuleChain.Terminal broker;
@@ -51,8 +55,12 @@ final class TopicNameLookup {
         }
     }
 
-    private CompletionStage<MetadataResponse> send(Request origin, MetadataRequest body) {
-        int version = TopicNames.METADATA_VERSION;
+    private CompletionStage<MetadataResponse> send(Request origin, MetadataRequest byId) {
+        // Kafka 2.8 and 3.0 delete topics by id but cannot look them up by id, so all topics are listed.
+        boolean listsAll = origin.id().apiKey() == ApiKeys.DELETE_TOPICS;
+        int version = listsAll ? METADATA_WITH_IDS : TopicNames.METADATA_VERSION;
+        MetadataRequest body =
+                listsAll ? MetadataRequestBuilder.from(byId).topics(null).build() : byId;
         RequestHeader header = new RequestHeader(
                 ApiKeys.METADATA,
                 version,
