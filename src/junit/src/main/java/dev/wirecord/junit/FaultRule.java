@@ -1,6 +1,7 @@
 package dev.wirecord.junit;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.junit.LeaderMoves.Candidates;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.MockBrokerBuilder;
 import dev.wirecord.net.MockTopic;
@@ -82,21 +83,38 @@ final class FaultRule {
     private void moveLeader(MockBroker kafka, Object request) {
         leaderMoves.find(request).ifPresent(candidates -> {
             MockTopic topic = kafka.topic(candidates.topic());
-            int partition = candidates.partition();
-            try {
-                int leader = topic.leader(partition);
-                int follower = candidates.replicas().stream()
-                        .filter(replica -> replica != leader)
-                        .findFirst()
-                        .orElseThrow();
-                topic.moveLeader(partition, follower);
-                // Topic names have no characters that need escaping.
-                firedAction = "runBefore(request -> kafka.topic(\"" + topic.name() + "\").moveLeader(" + partition
-                        + ", " + follower + "))";
-            } catch (IllegalArgumentException ignored) {
-                // The topic was deleted or reassigned meanwhile, so the fault does not fire.
-            }
+            ifPartitionExists(() -> moveLeader(topic, candidates, topic.leader(candidates.partition())));
         });
+    }
+
+    private void moveLeader(MockTopic topic, Candidates candidates, int oldLeader) {
+        int partition = candidates.partition();
+        int leader = candidates.replicas().stream()
+                .filter(replica -> replica != oldLeader)
+                .findFirst()
+                .orElse(oldLeader);
+        topic.moveLeader(partition, leader);
+        // Topic names have no characters that need escaping.
+        firedAction = leader == oldLeader
+                ? null
+                : "runBefore(request -> kafka.topic(\"" + topic.name() + "\").moveLeader(" + partition + ", " + leader
+                        + "))";
+        // The test may have stopped that broker since the last Metadata response. No cluster would elect it.
+        leaderMoves.onUpdate(
+                candidates,
+                current -> ifPartitionExists(() -> {
+                    if (topic.leader(partition) == leader && !current.replicas().contains(leader)) {
+                        moveLeader(topic, current, oldLeader);
+                    }
+                }));
+    }
+
+    private static void ifPartitionExists(Runnable move) {
+        try {
+            move.run();
+        } catch (IllegalArgumentException ignored) {
+            // The topic was deleted or reassigned meanwhile, so its leader does not move.
+        }
     }
 
     private void fence(MockBroker kafka, Object request) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ final class LeaderMoves {
 
     private final Map<String, MetadataResponseTopic> byName = new ConcurrentHashMap<>();
     private final Map<UUID, MetadataResponseTopic> byId = new ConcurrentHashMap<>();
+    private volatile Consumer<MetadataResponseTopic> listener = topic -> {};
 
     /** Returns the filter that observes Metadata responses. */
     Filter filter() {
@@ -44,7 +46,15 @@ final class LeaderMoves {
         if (topic.name() != null && !topic.partitions().isEmpty()) {
             byName.put(topic.name(), topic);
             byId.put(topic.topicId(), topic);
+            listener.accept(topic);
         }
+    }
+
+    /** Passes a partition's in-sync replicas from each later Metadata response to a listener, which replaces the previous one. */
+    void onUpdate(Candidates known, Consumer<Candidates> newListener) {
+        listener =
+                topic -> lookUp(Stream.of(topic).filter(any -> known.topic().equals(topic.name())), known.partition())
+                        .forEach(newListener);
     }
 
     /** Returns the first partition of a request that has more than one in-sync replica. */

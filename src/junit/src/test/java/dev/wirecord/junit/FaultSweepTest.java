@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class FaultSweepTest {
 
     static final String CLEAN = "clean run";
+    static final String LEADER_MOVE = "Produce #2: leader move";
     private static final String FIRST = "ListGroups #1: lost response";
     private static final String SECOND = "ListGroups #2: lost response";
 
@@ -207,6 +208,13 @@ class FaultSweepTest {
         String reason = Sweep.of(OneBroker.class).with(Status.SKIPPED).get(0).message();
 
         assertTrue(reason.contains("No second in-sync replica: Produce leader move (1)."), reason);
+    }
+
+    @Test
+    void aLeaderDoesNotMoveToAStoppedBroker() {
+        Sweep sweep = sweep("stopsAFollower");
+
+        assertEquals(List.of(CLEAN, LEADER_MOVE), sweep.names(Status.SUCCESSFUL), sweep::toString);
     }
 
     @Test

@@ -4,12 +4,14 @@ import static dev.wirecord.junit.Clients.listGroups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ListGroupsRequest;
 import dev.wirecord.net.MockBroker;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -117,6 +119,21 @@ final class SweptMethods {
         try (KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
             Clients.send(producer, "orders", "17");
         }
+    }
+
+    @FaultSweep(outageMillis = 1)
+    void stopsAFollower(MockBroker kafka, TestInfo run) throws InterruptedException {
+        assumeTrue(Set.of(FaultSweepTest.CLEAN, FaultSweepTest.LEADER_MOVE).contains(run.getDisplayName()));
+        kafka.topic("orders").create(1).moveLeader(0, 1);
+        try (KafkaProducer<String, String> producer =
+                Clients.producer(kafka, Map.of("request.timeout.ms", 9000, "delivery.timeout.ms", 10_000))) {
+            assertTrue(Clients.send(producer, "orders", "17"));
+            kafka.stopBroker(2);
+            assertTrue(Clients.send(producer, "orders", "18"));
+        }
+        assertEquals(
+                run.getDisplayName().equals(FaultSweepTest.CLEAN) ? 1 : 3,
+                kafka.topic("orders").leader(0));
     }
 
     @FaultSweep
