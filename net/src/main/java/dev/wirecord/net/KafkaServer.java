@@ -54,7 +54,7 @@ public final class KafkaServer implements ScriptedBroker {
                 client -> {
                     ClientSocket socket = new ClientSocket(client, OptionalInt.empty(), listener.limits(), dispatcher);
                     socket.serve(new ServerConnection(
-                            socket.session(), dispatcher, offered, authenticators.get(), Fallback.NONE, request -> {}));
+                            socket.session(), dispatcher, offered, authenticators.get(), Fallback.NONE));
                 },
                 dispatcher.threads());
     }

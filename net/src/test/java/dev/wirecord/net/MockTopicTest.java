@@ -10,6 +10,7 @@ import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.record.RecordHeader;
+import dev.wirecord.record.Records;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,6 +119,16 @@ class MockTopicTest {
 
         assertThrows(IllegalArgumentException.class, () -> topic.produce("k", "v"));
         assertFalse(topic.exists());
+    }
+
+    @Test
+    void aBatchFromAnotherLogGetsNewOffsets() {
+        MockRecord second = kafka.topic("source").add("a").add("b").records().get(1);
+
+        MockTopic copy =
+                kafka.topic("copy").add(0, Records.of(second.record().batch().buffer()));
+
+        assertEquals("[0@0 null=b]", copy.records().toString());
     }
 
     @Test

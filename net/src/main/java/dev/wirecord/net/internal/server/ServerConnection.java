@@ -1,7 +1,6 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
@@ -12,7 +11,6 @@ import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /** The pipeline of one connection to a server or mock: authentication, version check, filters, rules, built-in handling. */
 public final class ServerConnection implements Handler {
@@ -20,21 +18,13 @@ public final class ServerConnection implements Handler {
     private final Handler authentication;
     private final BuiltIns builtIns;
     private final Handler filters;
-    private final Consumer<RequestId> onUnsupported;
 
-    /**
-     * Assembles the pipeline.
-     *
-     * @param onUnsupported gets each request that is rejected for its API or version
-     */
     public ServerConnection(
             ClientSession session,
             Dispatcher dispatcher,
             OfferedVersions offered,
             ServerAuthenticator authenticator,
-            Fallback fallback,
-            Consumer<RequestId> onUnsupported) {
-        this.onUnsupported = onUnsupported;
+            Fallback fallback) {
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
         this.filters = FilterStage.before(
@@ -55,7 +45,6 @@ public final class ServerConnection implements Handler {
         if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);
         }
-        onUnsupported.accept(request.id());
         // As on a broker: there is no version in which the client could be told.
         throw new ProtocolException("unsupported API or version: " + request);
     }

@@ -147,8 +147,9 @@ public final class Producing implements Behaviour {
         }
         Partition partition = found.get();
         Records records = data.records() == null ? Records.EMPTY : data.records();
+        RecordBatch batch;
         try {
-            RecordBatch batch = BatchCheck.only(records);
+            batch = BatchCheck.only(records);
             requireKnownCompression(batch, writer.caller().version());
             requireWritable(topic, writer.acks());
             KafkaError error = partition.check(writer.caller().broker(), -1);
@@ -163,12 +164,14 @@ public final class Producing implements Behaviour {
                     .errorMessage(e.getMessage())
                     .build();
         }
-        return append(topic, partition, records, writer.acks());
+        return append(topic, partition, records, batch, writer.acks());
     }
 
-    private PartitionProduceResponse append(Topic topic, Partition partition, Records records, int acks) {
+    private PartitionProduceResponse append(
+            Topic topic, Partition partition, Records records, RecordBatch batch, int acks) {
         try {
             requireReplicas(topic, partition, acks);
+            BatchCheck.requireNew(batch);
             Append append = partition.log().append(records, topic.settings(), clock.millis());
             partition.changed();
             return new ProduceResponse_PartitionProduceResponseBuilder()

@@ -40,11 +40,15 @@ public final class BatchCheck {
         }
     }
 
-    /** Validates a batch, and returns the largest timestamp of its records, which its header need not have. */
-    static long require(RecordBatch batch, LogSettings settings, long now) {
+    /** Rejects a batch that already has offsets. Only clients are held to this: a test may add batches that were fetched. */
+    public static void requireNew(RecordBatch batch) {
         if (batch.baseOffset() != 0) {
             throw invalid("base offset must be 0, but was " + batch.baseOffset());
         }
+    }
+
+    /** Validates a batch, and returns the largest timestamp of its records, which its header need not have. */
+    static long require(RecordBatch batch, LogSettings settings, long now) {
         if (batch.sizeInBytes() > settings.maxMessageBytes()) {
             throw new Refusal(
                     KafkaError.MESSAGE_TOO_LARGE,
