@@ -10,4 +10,5 @@ def section = page.substring(page.indexOf('\n## Spring Boot')).split('\n## ')[1]
 def shown = (section =~ /(?s)```java\n(.*?)```/).collect { compact(it[1]) }
 assert shown.size() == 2
 // The page closes the test class after its first test.
-[sources, shown].transpose().each { source, block -> assert source.contains(block.replaceFirst(/\n}\z/, '')) }
+assert sources[0].contains(shown[0])
+assert sources[1].contains(shown[1].replaceFirst(/\n}\z/, ''))
