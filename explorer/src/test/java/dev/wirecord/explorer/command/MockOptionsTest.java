@@ -122,6 +122,7 @@ class MockOptionsTest {
                 }
             }
 
+            mock.await("(Rejected .*)\\R");
             assertEquals(
                     List.of("wirecord: warning: Rejected Produce v2 and closed the connection: the mock supports"
                             + " versions 3-13"),

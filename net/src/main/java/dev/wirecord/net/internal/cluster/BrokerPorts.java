@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.RejectionLog;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.ServerConnection;
+import dev.wirecord.net.internal.server.UnsupportedRequestException;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.Apis;
@@ -65,14 +66,10 @@ public final class BrokerPorts {
                                 client.onClose(disconnect);
                                 socket.serve(
                                         new ServerConnection(
-                                                socket.session(),
-                                                dispatcher,
-                                                offered,
-                                                authenticators.get(),
-                                                fallback,
-                                                request ->
-                                                        rejections.add(request, offered.supported(request.apiKey()))),
+                                                socket.session(), dispatcher, offered, authenticators.get(), fallback),
                                         disconnect);
+                            } catch (UnsupportedRequestException e) {
+                                rejections.add(e, offered.supported(e.apiKey()));
                             } finally {
                                 disconnect.run();
                             }

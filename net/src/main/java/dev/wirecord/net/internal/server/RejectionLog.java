@@ -2,13 +2,12 @@ package dev.wirecord.net.internal.server;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.RequestId;
 import dev.wirecord.schema.Versions;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Warns once of each API version that a mock rejects, because its client sees only a closed connection. Thread-safe. */
+/** Warns once of each API version that a mock rejects. Its client sees only a closed connection, and keeps retrying. Thread-safe. */
 public final class RejectionLog {
 
     /** Garbage on a port can have any key and version. */
@@ -22,8 +21,9 @@ public final class RejectionLog {
     }
 
     /** Logs a warning, unless this API version has been reported. */
-    public void add(RequestId id, Versions supported) {
-        String request = registry.api(id.apiKey()).map(Api::name).orElse("API " + id.apiKey()) + " v" + id.apiVersion();
+    public void add(UnsupportedRequestException rejected, Versions supported) {
+        String request = registry.api(rejected.apiKey()).map(Api::name).orElse("API " + rejected.apiKey()) + " v"
+                + rejected.apiVersion();
         if (isNew(request)) {
             System.getLogger(RejectionLog.class.getName())
                     .log(

@@ -9,7 +9,6 @@ import dev.wirecord.net.internal.dispatch.Request;
 import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
-import java.net.ProtocolException;
 import java.util.concurrent.CompletionStage;
 
 /** The pipeline of one connection to a server or mock: authentication, version check, filters, rules, built-in handling. */
@@ -46,7 +45,7 @@ public final class ServerConnection implements Handler {
             return builtIns.handle(request);
         }
         // As on a broker: there is no version in which the client could be told.
-        throw new ProtocolException("unsupported API or version: " + request);
+        throw new UnsupportedRequestException(request.id());
     }
 
     @Override
