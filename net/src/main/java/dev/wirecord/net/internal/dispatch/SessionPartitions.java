@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions that the latest Fetch or ShareFetch of a connection is for. A request that continues a session names only those
@@ -21,7 +22,26 @@ final class SessionPartitions {
     private final Map<TopicKey, Set<Integer>> partitions = new HashMap<>();
     private int count;
 
+    /** A full request that has not been applied yet. Clients without sessions send only those, and no rule may ever ask. */
+    private @Nullable FetchRequest deferred;
+
     void update(FetchRequest request) {
+        if (request.sessionEpoch() <= 0) {
+            deferred = request;
+        } else {
+            applyDeferred();
+            apply(request);
+        }
+    }
+
+    private void applyDeferred() {
+        if (deferred != null) {
+            apply(deferred);
+            deferred = null;
+        }
+    }
+
+    private void apply(FetchRequest request) {
         begin(request.sessionEpoch());
         for (FetchRequest.FetchTopic topic : request.topics()) {
             TopicKey key = new TopicKey(topic.topic(), topic.topicId());
@@ -69,6 +89,7 @@ final class SessionPartitions {
 
     /** Returns a view that the next request changes. */
     Map<TopicKey, Set<Integer>> byTopic() {
+        applyDeferred();
         return Collections.unmodifiableMap(partitions);
     }
 }
