@@ -171,6 +171,9 @@ final class TransactionScenarios {
                 "producer_id_filters: [$pid]",
                 "duration_filter: 600000",
                 "transactional_id_pattern: '$n'",
+                // Only RE2 has the first of these, and only Java's syntax the second.
+                "transactional_id_pattern: '(?P<id>$n)'",
+                "transactional_id_pattern: '(?=x)$n'",
                 "transactional_id_pattern: '('")) {
             s.sendAndFilter(LIST_TRANSACTIONS, "{" + filter + "}", "transaction_states");
         }

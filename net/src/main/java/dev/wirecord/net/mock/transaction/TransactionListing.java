@@ -12,6 +12,8 @@ import dev.wirecord.kafka.ListTransactionsRequest;
 import dev.wirecord.kafka.ListTransactionsResponse;
 import dev.wirecord.kafka.ListTransactionsResponseBuilder;
 import dev.wirecord.kafka.ListTransactionsResponse_TransactionStateBuilder;
+import dev.wirecord.net.internal.re2j.Pattern;
+import dev.wirecord.net.internal.re2j.PatternSyntaxException;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Caller;
@@ -24,8 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Lists and describes transactions (KIP-664). */
