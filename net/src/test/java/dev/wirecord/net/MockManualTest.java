@@ -64,7 +64,10 @@ class MockManualTest {
             producer.send(new ProducerRecord<>("orders", "17", "two apples")).get();
         }
 
-        assertEquals(1, kafka.topic("orders").records().size());
+        List<MockRecord> records = kafka.topic("orders").records();
+        assertEquals(1, records.size());
+        assertEquals("17", records.get(0).key());
+        assertEquals("two apples", records.get(0).value());
         kafka.verify();
     }
     // end::manual[]
