@@ -139,7 +139,7 @@ final class PlantedBugs {
                 isSent = send(producer, "orders", "17");
             }
         }
-        assertEquals(List.of("17"), values(kafka, "orders"));
+        assertStoredOnce(kafka, "17");
     }
 
     @Swept
@@ -155,7 +155,14 @@ final class PlantedBugs {
             }
             producer.commitTransaction();
         }
-        assertEquals(List.of("17"), values(kafka, "orders"));
+        assertStoredOnce(kafka, "17");
+    }
+
+    /** Keeps the number of copies out of the message: it depends on how many retries fit into the outage. */
+    private static void assertStoredOnce(MockBroker kafka, String order) {
+        List<String> stored = values(kafka, "orders");
+        assertEquals(Set.of(order), Set.copyOf(stored));
+        assertTrue(stored.size() == 1, "the order is stored more than once");
     }
 
     @Swept
