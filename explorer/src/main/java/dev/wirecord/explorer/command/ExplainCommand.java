@@ -185,7 +185,7 @@ public final class ExplainCommand implements Callable<Integer> {
             for (; next.isPresent(); next = saved.next()) {
                 printer.accept(next.get());
             }
-            saved.warnings().forEach(err::println);
+            saved.losses().forEach(err::println);
             if (isEmpty && !saved.isCorrupt() && !saved.isTruncated()) {
                 err.println("Nobody speaks Kafka's protocol in it.");
             }

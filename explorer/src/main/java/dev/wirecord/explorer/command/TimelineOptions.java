@@ -79,7 +79,7 @@ final class TimelineOptions {
                 pages.add(next.get());
             }
         }
-        pages.finish(conversation.warnings()).stream().map(VisibleText::of).forEach(err::println);
+        pages.finish(conversation.losses()).stream().map(VisibleText::of).forEach(err::println);
         if (pages.size() == 0) {
             err.println("No request is in it, so there are no pages.");
             return ExitCodes.WRONG;

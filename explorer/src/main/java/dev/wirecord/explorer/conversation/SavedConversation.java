@@ -54,7 +54,7 @@ public abstract class SavedConversation implements Closeable {
                 : new Captured(new CaptureReader(file, registry));
     }
 
-    /** Reads the next exchange; returns empty at the end of the file and at damage, which {@link #warnings} then describes. */
+    /** Reads the next exchange; returns empty at the end of the file and at damage, which {@link #losses} then describes. */
     public final Optional<Exchange> next() throws IOException {
         try {
             return isCorrupt() ? Optional.empty() : read();
@@ -69,24 +69,24 @@ public abstract class SavedConversation implements Closeable {
         return corruption != null;
     }
 
-    /** Returns whether a recording ended inside an entry. Captures report missing bytes as {@link #warnings} only. */
+    /** Returns whether a recording ended inside an entry. Captures report missing bytes as {@link #losses} only. */
     public boolean isTruncated() {
         return false;
     }
 
     /** Returns one sentence for each part of the file that could not be read. */
-    public final List<String> warnings() {
+    public final List<String> losses() {
         List<String> warnings = new ArrayList<>();
         if (corruption != null) {
             warnings.add("The file is damaged, and was read up to there: " + describe(corruption) + ".");
         }
-        warnings.addAll(losses());
+        warnings.addAll(gaps());
         return warnings;
     }
 
     abstract Optional<Exchange> read() throws IOException;
 
-    abstract List<String> losses();
+    abstract List<String> gaps();
 
     String describe(MalformedMessageException error) {
         return String.valueOf(error.getMessage());
@@ -111,7 +111,7 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        List<String> losses() {
+        List<String> gaps() {
             return isTruncated()
                     ? List.of("The recording is truncated: reading stopped at byte " + recording.position()
                             + bytesLeft() + ".")
@@ -148,7 +148,7 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        List<String> losses() {
+        List<String> gaps() {
             List<String> losses = new ArrayList<>();
             int encrypted = capture.losses().encryptedConnections();
             long missing = capture.losses().missingBytes();

@@ -88,7 +88,7 @@ public final class MockCluster implements AutoCloseable {
                     count++;
                 }
             }
-            conversation.warnings().forEach(warnings);
+            conversation.losses().forEach(warnings);
             if (conversation.isCorrupt()) {
                 throw new InputException("cannot load " + file + ": it is corrupt");
             }
