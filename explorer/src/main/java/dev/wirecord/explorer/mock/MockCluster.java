@@ -70,6 +70,18 @@ public final class MockCluster implements AutoCloseable {
     }
 
     /**
+     * Loads the records of a recording or a capture into topics, without reporting gaps in the file.
+     *
+     * @return the number of batches
+     * @throws IOException if the file cannot be read
+     * @throws IllegalArgumentException if the mock rejects a batch
+     * @throws InputException if the file is corrupt
+     */
+    public int load(Path file) throws IOException {
+        return addRecords(file, warning -> {});
+    }
+
+    /**
      * Puts the records of a recording or a capture into topics.
      *
      * @param warnings receives one sentence for each part of the file that could not be read
@@ -78,6 +90,14 @@ public final class MockCluster implements AutoCloseable {
      * @throws InputException when the file is corrupt, or the mock rejects a batch
      */
     public int load(Path file, Consumer<String> warnings) throws IOException {
+        try {
+            return addRecords(file, warnings);
+        } catch (IllegalArgumentException e) {
+            throw new InputException("cannot load " + file + ": " + e.getMessage());
+        }
+    }
+
+    private int addRecords(Path file, Consumer<String> warnings) throws IOException {
         int count = 0;
         try (SavedConversation conversation =
                 SavedConversation.open(SavedConversation.contentOf(file), CodecRegistry.load())) {
@@ -92,8 +112,6 @@ public final class MockCluster implements AutoCloseable {
             if (conversation.isCorrupt()) {
                 throw new InputException("cannot load " + file + ": it is corrupt");
             }
-        } catch (IllegalArgumentException e) {
-            throw new InputException("cannot load " + file + ": " + e.getMessage());
         }
         return count;
     }
