@@ -4,13 +4,13 @@ import dev.wirecord.schema.Versions;
 import java.util.List;
 
 /**
- * An API as a release of Kafka has it.
+ * The versions of an API in one Kafka release.
  *
- * @param apiKey its key
- * @param name its name, which is today's whatever it was then
- * @param versions the versions that the release can read; none where it lacks the API
- * @param stable those of them that it offers without being configured to offer unstable ones; none where all are unstable
- * @param listeners who serves it, in the words of Kafka's schemas; empty before 2.8, which did not say it
+ * @param apiKey the API key
+ * @param name the current name of the API, even if that release used another
+ * @param versions the versions that the release can decode; empty if it lacks the API
+ * @param stable the versions that it offers without {@code unstable.api.versions.enable}; empty if all are unstable
+ * @param listeners the listener types in Kafka's schema; empty for releases before 2.8
  */
 public record ReleasedApi(int apiKey, String name, Versions versions, Versions stable, List<String> listeners) {
 
@@ -19,7 +19,7 @@ public record ReleasedApi(int apiKey, String name, Versions versions, Versions s
         listeners = List.copyOf(listeners);
     }
 
-    /** The versions that are not stable; none where all are. */
+    /** Returns the unstable versions; empty if all are stable. */
     public Versions unstable() {
         return versions.subtract(stable).orElseThrow();
     }
