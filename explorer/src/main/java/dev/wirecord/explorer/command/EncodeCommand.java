@@ -1,6 +1,13 @@
 package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.command.option.BytesOutput;
+import dev.wirecord.explorer.command.option.FrameOptions;
+import dev.wirecord.explorer.command.option.HelpOption;
+import dev.wirecord.explorer.command.option.JsonInput;
+import dev.wirecord.explorer.command.option.TargetOptions;
+import dev.wirecord.explorer.command.option.TemplateOption;
+import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonTemplate;

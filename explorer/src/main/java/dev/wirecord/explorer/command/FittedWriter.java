@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.command;
 
+import dev.wirecord.explorer.command.terminal.Terminal;
+import dev.wirecord.explorer.command.terminal.WordWrap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -11,7 +13,7 @@ public final class FittedWriter extends Writer {
     private final int width;
     private final StringBuilder line = new StringBuilder();
 
-    FittedWriter(Writer out, int width) {
+    public FittedWriter(Writer out, int width) {
         this.out = out;
         this.width = width;
     }

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.command;
 
+import dev.wirecord.explorer.command.option.InputFile;
+import dev.wirecord.explorer.command.option.TlsOptions;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.SavedText;
 import dev.wirecord.explorer.mock.MockCluster;

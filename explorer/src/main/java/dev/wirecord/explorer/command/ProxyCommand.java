@@ -1,6 +1,14 @@
 package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.command.option.ConversationOptions;
+import dev.wirecord.explorer.command.option.HelpOption;
+import dev.wirecord.explorer.command.option.NamesOption;
+import dev.wirecord.explorer.command.option.OutputOptions;
+import dev.wirecord.explorer.command.option.RecordOptions;
+import dev.wirecord.explorer.command.option.TlsOptions;
+import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.command.terminal.LogLines;
 import dev.wirecord.explorer.send.ObservedCluster;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;

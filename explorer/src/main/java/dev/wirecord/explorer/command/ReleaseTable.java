@@ -3,6 +3,8 @@ package dev.wirecord.explorer.command;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.explorer.command.option.OutputOptions;
+import dev.wirecord.explorer.command.terminal.TextTable;
 import dev.wirecord.net.internal.release.ReleasedApi;
 import dev.wirecord.net.internal.release.Releases;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.serve.PageServer;
 import java.io.IOException;
 import java.io.PrintWriter;

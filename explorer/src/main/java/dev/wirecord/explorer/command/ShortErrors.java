@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.json.JsonMismatchException;
 import dev.wirecord.explorer.json.JsonTextException;

@@ -1,6 +1,8 @@
 package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.command.option.InputFile;
+import dev.wirecord.explorer.command.terminal.Progress;
 import dev.wirecord.explorer.site.Site;
 import dev.wirecord.explorer.site.SiteWriter;
 import dev.wirecord.explorer.text.VisibleText;

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import dev.wirecord.explorer.command.terminal.ExitCodes;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -32,7 +33,7 @@ public final class StandardOutput extends OutputStream {
     }
 
     /** Whether the reader of the pipe has gone, so that long listings can end. */
-    static boolean isAbandoned() {
+    public static boolean isAbandoned() {
         return abandoned;
     }
 

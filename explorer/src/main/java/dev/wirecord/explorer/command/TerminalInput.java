@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import dev.wirecord.explorer.command.terminal.Terminal;
 import java.io.File;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.explorer.Wirecord;
+import dev.wirecord.explorer.command.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;

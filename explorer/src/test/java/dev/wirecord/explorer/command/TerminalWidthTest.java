@@ -3,6 +3,8 @@ package dev.wirecord.explorer.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.explorer.command.terminal.Terminal;
+import dev.wirecord.explorer.command.terminal.WordWrap;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

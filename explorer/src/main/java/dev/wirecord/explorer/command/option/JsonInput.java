@@ -1,0 +1,39 @@
+package dev.wirecord.explorer.command.option;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.explorer.input.SavedText;
+import dev.wirecord.explorer.json.JsonTextException;
+import dev.wirecord.explorer.json.JsonTexts;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Reads the JSON that a command is given. */
+public final class JsonInput {
+
+    private JsonInput() {}
+
+    /**
+     * Reads JSON from an argument, a file or standard input.
+     *
+     * @param text the argument, a hyphen for standard input, or null
+     * @param file the file, or null; without both, standard input is read
+     */
+    public static JsonNode read(CommandSpec spec, @Nullable String text, @Nullable Path file) throws IOException {
+        if (text != null && file != null) {
+            throw new ParameterException(spec.commandLine(), "either JSON or -f FILE, not both");
+        }
+        if (text == null || text.equals(InputFile.STANDARD)) {
+            return JsonTexts.parse(SavedText.of(InputFile.read(file)));
+        }
+        try {
+            return JsonTexts.parse(text);
+        } catch (JsonTextException e) {
+            throw InputFile.namedInstead(text)
+                    .<RuntimeException>map(named -> named)
+                    .orElse(e);
+        }
+    }
+}

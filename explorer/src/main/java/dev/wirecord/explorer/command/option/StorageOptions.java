@@ -1,0 +1,92 @@
+package dev.wirecord.explorer.command.option;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.command.StandardOutput;
+import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.command.terminal.Paint;
+import dev.wirecord.explorer.command.terminal.TreePrinter;
+import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.json.NumbersForm;
+import dev.wirecord.explorer.storage.Report;
+import dev.wirecord.explorer.storage.Selection;
+import dev.wirecord.explorer.storage.StoredFiles;
+import dev.wirecord.explorer.storage.TopicMessages;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Help.Ansi.Style;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+
+/** What to show of the files of brokers, and how. */
+public final class StorageOptions {
+
+    @Spec(Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description = "Of a log segment, the topic, such as __consumer_offsets, when neither its folder nor its"
+                    + " records tell.")
+    private @Nullable String topic;
+
+    @Option(names = "--from", paramLabel = "OFFSET", description = "Of log segments, show records from this offset on.")
+    private long from;
+
+    /**
+     * Explains a file or a folder of a broker.
+     *
+     * @param numbers what stands in JSON for a number that has a name
+     * @param isWhole whether long keys and values are shown to their end
+     * @param atMost how many records of a batch are shown
+     * @return the exit code
+     */
+    public int explain(
+            Path path,
+            CodecRegistry registry,
+            TopicMessages topics,
+            OutputOptions output,
+            NumbersForm numbers,
+            boolean hasTrees,
+            boolean isWhole,
+            int atMost)
+            throws IOException {
+        boolean isJson = output.isJson();
+        Report report = new Report(
+                output.out(),
+                spec.commandLine().getErr(),
+                isJson,
+                fault -> Paint.text(output.ansi(), fault, Style.bold, Style.fg_red),
+                () -> !StandardOutput.isAbandoned());
+        Selection selection = new Selection(
+                Optional.ofNullable(topic), from, isJson ? Integer.MAX_VALUE : atMost, isWhole, hasTrees, numbers);
+        LongMessages messages =
+                isWhole ? LongMessages.whole(registry, topics) : LongMessages.abridged(registry, topics, atMost);
+        new StoredFiles(
+                        registry,
+                        selection,
+                        report,
+                        (batch, of) -> tree(batch, of, registry, messages, output, atMost),
+                        topics)
+                .explain(path);
+        output.out().flush();
+        return report.isWrong() ? ExitCodes.WRONG : ExitCodes.SOUND;
+    }
+
+    private static String tree(
+            ByteBuffer batch,
+            String topic,
+            CodecRegistry registry,
+            LongMessages messages,
+            OutputOptions output,
+            int atMost) {
+        MessageTree tree = messages.explainer(batch.remaining()).batches(batch, topic);
+        return new TreePrinter(output.ansi(), new NamedNumbers(registry).in(tree), messages.grid(tree), atMost).print();
+    }
+}

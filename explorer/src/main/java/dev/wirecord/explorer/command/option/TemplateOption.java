@@ -1,0 +1,52 @@
+package dev.wirecord.explorer.command.option;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.explorer.json.JsonTexts;
+import dev.wirecord.explorer.text.VisibleText;
+import dev.wirecord.schema.MessageSchema;
+import java.io.PrintWriter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+
+/** Whether a command prints JSON to fill in, and reads none. */
+public final class TemplateOption {
+
+    @Spec(Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--template",
+            description =
+                    "Print JSON to begin with, which has every field of the version with its default, and one element"
+                            + " in each list. Standard error says what the fields are for.")
+    private boolean template;
+
+    /**
+     * Whether JSON is to be printed.
+     *
+     * @param input whether there is JSON to read, which does not go together
+     */
+    public boolean isGiven(boolean input) {
+        if (template && input) {
+            throw new ParameterException(spec.commandLine(), "--template prints JSON, and reads none");
+        }
+        return template;
+    }
+
+    /**
+     * Prints the JSON, and before it what people have to know who have never seen the message.
+     *
+     * @param next the command that takes the JSON
+     */
+    public void print(MessageSchema message, int version, JsonNode json, String next) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(message.name() + " v" + version + ". Edit the JSON, and pass it to: " + VisibleText.of(next));
+        err.print(FieldNotes.of(message, version));
+        err.println();
+        err.flush();
+        spec.commandLine().getOut().println(JsonTexts.print(json));
+    }
+}
