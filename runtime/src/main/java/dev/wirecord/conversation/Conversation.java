@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Pairs the requests and responses of one connection. A program between a client and a broker, or on either side,
@@ -39,6 +40,7 @@ public final class Conversation {
     private static final int MOST_BYTES_BEFORE_ACKS = 1 << 17;
 
     private final String client;
+    private final Supplier<String> broker;
     private final InstantSource clock;
     private final ArrayDeque<Exchange> open = new ArrayDeque<>();
     private final SaslTokens tokens = new SaslTokens();
@@ -64,7 +66,20 @@ public final class Conversation {
      * @param clock says when a frame was sent, at the moment that it is given to the conversation
      */
     public Conversation(String client, InstantSource clock) {
+        this(client, () -> "", clock);
+    }
+
+    /**
+     * Creates a conversation whose exchanges also name the broker.
+     *
+     * @param client identifies the client, usually by its address
+     * @param broker returns the broker's {@code host:port}, or an empty string if it is unknown. It is called for each request,
+     *     because a proxy can fail over to another broker
+     * @param clock returns the timestamp of the frame that is being passed to the conversation
+     */
+    public Conversation(String client, Supplier<String> broker, InstantSource clock) {
         this.client = Objects.requireNonNull(client, "client");
+        this.broker = Objects.requireNonNull(broker, "broker");
         this.clock = Objects.requireNonNull(clock, "clock");
     }
 
@@ -77,13 +92,13 @@ public final class Conversation {
     public synchronized Exchange request(ByteBuffer frame) {
         FrameKind kind = tokens.next(frame);
         if (kind == FrameKind.TOKEN) {
-            Exchange token = new Exchange(client, new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
+            Exchange token = new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
             open.add(token);
             return token;
         }
         RequestId id = RequestId.peek(frame);
         Exchange exchange = new Exchange(
-                client, id, frame, kind, id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame), clock.instant());
+                client, broker.get(), id, frame, kind, id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame), clock.instant());
         if (exchange.expectsResponse()) {
             open.add(exchange);
         }

@@ -22,6 +22,7 @@ public final class Exchange {
     private record Answer(@Nullable ByteBuffer frame, Instant time) {}
 
     private final String client;
+    private final String broker;
     private final RequestId id;
     private final ByteBuffer frame;
     private final FrameKind kind;
@@ -29,8 +30,9 @@ public final class Exchange {
     private final Instant time;
     private volatile @Nullable Answer answer;
 
-    Exchange(String client, RequestId id, ByteBuffer frame, FrameKind kind, boolean expectsResponse, Instant time) {
+    Exchange(String client, String broker, RequestId id, ByteBuffer frame, FrameKind kind, boolean expectsResponse, Instant time) {
         this.client = client;
+        this.broker = broker;
         this.time = time;
         this.id = id;
         this.frame = frame.duplicate();
@@ -41,6 +43,16 @@ public final class Exchange {
     /** What the {@link Conversation} says of the client, such as its address. */
     public String client() {
         return client;
+    }
+
+    /**
+     * Returns the broker's address as {@code host:port}. A proxy reports the upstream broker that it was connected to when the
+     * request arrived.
+     *
+     * @return empty if the address is unknown, as in a recording of format 1
+     */
+    public Optional<String> broker() {
+        return broker.isEmpty() ? Optional.empty() : Optional.of(broker);
     }
 
     /** The API, its version and the correlation id; all numbers are -1 for a {@linkplain #isToken token}. */

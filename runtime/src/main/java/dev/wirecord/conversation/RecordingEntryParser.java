@@ -28,11 +28,13 @@ final class RecordingEntryParser {
     private static final int SKIP_CHUNK = 8192;
 
     private final BufferedInputStream in;
+    private final boolean hasBroker;
     private long consumed;
     private long end;
 
-    RecordingEntryParser(BufferedInputStream in) {
+    RecordingEntryParser(BufferedInputStream in, int version) {
         this.in = in;
+        this.hasBroker = version >= 2;
     }
 
     /** Returns the number of bytes taken from the stream, also after a failure. */
@@ -47,17 +49,20 @@ final class RecordingEntryParser {
      */
     Exchange parse() throws IOException, EndOfInputException {
         int length = readInt();
-        if (length < RecordingFormat.MIN_ENTRY_LENGTH) {
-            throw corrupt("entry length must be at least " + RecordingFormat.MIN_ENTRY_LENGTH + ", but was " + length);
+        int brokerPrefix = hasBroker ? Integer.BYTES : 0;
+        int minLength = RecordingFormat.MIN_ENTRY_LENGTH + brokerPrefix;
+        if (length < minLength) {
+            throw corrupt("entry length must be at least " + minLength + ", but was " + length);
         }
         end = consumed + length;
         int flags = read(1)[0];
         Instant time = readTimestamp();
         long latency = readLong();
-        String client = new String(readField("client address", readInt(), 2 * Integer.BYTES), StandardCharsets.UTF_8);
-        ByteBuffer request = ByteBuffer.wrap(readField("request", readInt(), Integer.BYTES));
+        String client = readAddress("client address", 2 * Integer.BYTES + brokerPrefix);
+        ByteBuffer request = ByteBuffer.wrap(readField("request", readInt(), Integer.BYTES + brokerPrefix));
         int responseLength = readInt();
-        ByteBuffer response = responseLength == -1 ? null : ByteBuffer.wrap(readField("response", responseLength, 0));
+        ByteBuffer response = responseLength == -1 ? null : ByteBuffer.wrap(readField("response", responseLength, brokerPrefix));
+        String broker = hasBroker ? readAddress("broker address", 0) : "";
         if (consumed < end && isAtNextEntry(time)) {
             throw corrupt("entry length " + length + " overlaps the next entry");
         }
@@ -71,7 +76,7 @@ final class RecordingEntryParser {
         FrameKind kind = isToken ? FrameKind.TOKEN : FrameKind.REQUEST;
         RequestId id = isToken ? new RequestId(-1, -1, -1) : RequestId.peek(request);
         boolean expectsResponse = (flags & RecordingFormat.EXPECTS_RESPONSE) != 0;
-        Exchange exchange = new Exchange(client, id, request, kind, expectsResponse, time);
+        Exchange exchange = new Exchange(client, broker, id, request, kind, expectsResponse, time);
         if (latency >= 0 || response != null) {
             exchange.answer(response, time.plusNanos(latency));
         }
@@ -85,6 +90,10 @@ final class RecordingEntryParser {
             throw corrupt("timestamp is out of range");
         }
         return Instant.ofEpochSecond(second, nano);
+    }
+
+    private String readAddress(String name, int reserved) throws IOException, EndOfInputException {
+        return new String(readField(name, readInt(), reserved), StandardCharsets.UTF_8);
     }
 
     /** Reads a field that must leave {@code reserved} bytes of the entry for the length prefixes after it. */

@@ -22,9 +22,9 @@ import java.nio.charset.StandardCharsets;
  */
 final class RecordingFormat {
 
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
-    /** The length of an entry with an empty address and empty frames. */
+    /** The length of an entry of format 1 with an empty address and empty frames. */
     static final int MIN_ENTRY_LENGTH = 33;
 
     static final int TOKEN = 1;

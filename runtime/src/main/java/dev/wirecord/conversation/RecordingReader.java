@@ -29,6 +29,7 @@ import java.util.Optional;
 public final class RecordingReader implements Closeable {
 
     private final BufferedInputStream in;
+    private final int version;
     private long position;
     private long unreadBytes;
 
@@ -44,10 +45,10 @@ public final class RecordingReader implements Closeable {
         if (!isRecording(beginning)) {
             throw new MalformedMessageException("no recording", 0, beginning.length);
         }
-        int version = beginning[beginning.length - 1];
-        if (version != RecordingFormat.VERSION) {
+        version = beginning[beginning.length - 1] & 0xff;
+        if (version < 1 || version > RecordingFormat.VERSION) {
             throw new MalformedMessageException(
-                    "a recording of format " + version + ", which a later release of Wirecord reads",
+                    "unsupported recording format " + version + ": this release reads formats 1 to " + RecordingFormat.VERSION + "; upgrade Wirecord",
                     0,
                     beginning.length);
         }
@@ -74,7 +75,7 @@ public final class RecordingReader implements Closeable {
         if (unreadBytes > 0) {
             return Optional.empty();
         }
-        RecordingEntryParser entry = new RecordingEntryParser(in);
+        RecordingEntryParser entry = new RecordingEntryParser(in, version);
         try {
             Exchange exchange = entry.parse();
             position += entry.consumed();

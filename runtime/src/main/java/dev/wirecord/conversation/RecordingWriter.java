@@ -45,16 +45,21 @@ public final class RecordingWriter implements Closeable {
         data.writeLong(time.getEpochSecond());
         data.writeInt(time.getNano());
         data.writeLong(exchange.latency().map(latency -> latency.toNanos()).orElse(-1L));
-        byte[] client = exchange.client().getBytes(StandardCharsets.UTF_8);
-        data.writeInt(client.length);
-        data.write(client);
+        write(data, exchange.client());
         write(data, Optional.of(redactor.request(exchange)));
         write(data, redactor.answer(exchange));
+        write(data, exchange.broker().orElse(""));
         synchronized (this) {
             out.write(ByteBuffer.allocate(Integer.BYTES).putInt(entry.size()).array());
             entry.writeTo(out);
             out.flush();
         }
+    }
+
+    private static void write(DataOutputStream data, String address) throws IOException {
+        byte[] bytes = address.getBytes(StandardCharsets.UTF_8);
+        data.writeInt(bytes.length);
+        data.write(bytes);
     }
 
     private static void write(DataOutputStream data, Optional<ByteBuffer> frame) throws IOException {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -33,7 +34,7 @@ class RecordingTest {
             + "00000047 02 0000000069b2c3d4 075bcd15 000000000016e360 0000000e 3132372e302e302e313a35303030"
             + "0000000e 0000000a000c000000000001ffff 0000000a 00000006000000010000";
 
-    private final Conversation conversation = new Conversation("127.0.0.1:5000");
+    private final Conversation conversation = new Conversation("127.0.0.1:5000", () -> "kafka-1:9092", InstantSource.system());
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
     @Test
@@ -48,12 +49,27 @@ class RecordingTest {
         assertEquals(2, read.size());
         assertEquals(answered.id(), read.get(0).id());
         assertEquals(answered.client(), read.get(0).client());
+        assertEquals(Optional.of("kafka-1:9092"), read.get(0).broker());
         assertEquals(answered.time(), read.get(0).time());
         assertEquals(answered.latency(), read.get(0).latency());
         assertEquals(answered.frame(), read.get(0).frame());
         assertEquals(answered.answer(), read.get(0).answer());
         assertEquals(Optional.empty(), read.get(1).answer());
         assertTrue(read.get(1).expectsResponse());
+    }
+
+    @Test
+    void format2AddsTheBrokerAddressToFormat1() throws IOException {
+        String format2 = FORMAT_1.replace("0d0a 0100000047", "0d0a 020000004e") + "00000003 623a39";
+
+        Exchange before = read(hex(FORMAT_1)).get(0);
+        Exchange after = read(hex(format2)).get(0);
+        record(after);
+
+        assertEquals(Optional.empty(), before.broker());
+        assertEquals(Optional.of("b:9"), after.broker());
+        assertEquals(before.answer(), after.answer());
+        assertArrayEquals(hex(format2), file.toByteArray());
     }
 
     @Test
@@ -119,9 +135,9 @@ class RecordingTest {
     @Test
     void whatIsNoRecordingIsRefused() {
         byte[] later = hex(FORMAT_1);
-        later[RecordingFormat.beginning().length - 1] = 2;
+        later[RecordingFormat.beginning().length - 1] = 3;
         MalformedMessageException refusal = assertThrows(MalformedMessageException.class, () -> read(later));
-        assertTrue(refusal.toString().contains("format 2"), refusal::toString);
+        assertTrue(refusal.toString().contains("unsupported recording format 3: this release reads formats 1 to 2"), refusal::toString);
         assertThrows(
                 MalformedMessageException.class, () -> read(frame(REQUEST, 1).array()));
         byte[] damaged = hex(FORMAT_1);

@@ -1,5 +1,8 @@
 package dev.wirecord.net.capture;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** What a capture does not tell, so that nobody takes its silence for that of a client. */
 public final class CaptureLosses {
 
@@ -24,5 +27,17 @@ public final class CaptureLosses {
     /** How many bytes are missing in the middle of what was said, because packets were lost or cut. */
     public long missingBytes() {
         return missing;
+    }
+
+    /** Returns one sentence for each kind of data that was skipped or is missing. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (encrypted > 0) {
+            warnings.add((encrypted == 1 ? "1 connection uses" : encrypted + " connections use") + " TLS and cannot be decoded.");
+        }
+        if (missing > 0) {
+            warnings.add(missing + " bytes of Kafka traffic are missing, because packets were lost or truncated.");
+        }
+        return warnings;
     }
 }

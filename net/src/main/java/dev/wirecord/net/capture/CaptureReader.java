@@ -8,8 +8,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +42,7 @@ public final class CaptureReader implements Closeable {
     private final PacketFile packets;
     private final CaptureLosses losses = new CaptureLosses();
     private final Map<Set<TcpSegment.Side>, CapturedConnection> connections = new HashMap<>();
-    private final ArrayDeque<Exchange> ready = new ArrayDeque<>();
+    private final ArrayDeque<CaptureEvent> ready = new ArrayDeque<>();
     private boolean isOver;
 
     /**
@@ -81,6 +84,19 @@ public final class CaptureReader implements Closeable {
      * @throws MalformedMessageException when the file is damaged
      */
     public Optional<Exchange> next() throws IOException {
+        return nextEvent().flatMap(CaptureEvent::exchange);
+    }
+
+    /** Reads several files in the given order as one capture, so that connections continue across rotated files. */
+    public static CaptureReader open(List<Path> files, CodecRegistry registry) throws IOException {
+        if (files.size() != 1) {
+            throw new IllegalArgumentException("files must contain one file, but had " + files.size());
+        }
+        return new CaptureReader(Files.newInputStream(files.get(0)), registry);
+    }
+
+    /** Returns the next event, or empty at the end of the capture. */
+    public Optional<CaptureEvent> nextEvent() throws IOException {
         while (ready.isEmpty() && !isOver) {
             Optional<Packet> packet = packets.next();
             if (packet.isPresent()) {
@@ -106,7 +122,7 @@ public final class CaptureReader implements Closeable {
             before.end();
         }
         CapturedConnection connection = connections.computeIfAbsent(
-                sides, any -> new CapturedConnection(segment, registry, losses, ready::add));
+                sides, any -> new CapturedConnection(segment, registry, losses, exchange -> ready.add(CaptureEvent.of(exchange.answer().isPresent() ? CaptureEvent.Kind.RESPONDED : exchange.expectsResponse() ? CaptureEvent.Kind.END_OF_CAPTURE : CaptureEvent.Kind.NO_RESPONSE_EXPECTED, exchange))));
         if (connection.take(segment)) {
             connections.remove(sides);
             connection.end();

@@ -46,6 +46,7 @@ final class CapturedConnection {
         now = segment.time();
         Direction direction = segment.source().equals(one) ? fromOne : fromOther;
         direction.side = segment.source();
+        direction.target = segment.target();
         if (segment.isFirst()) {
             direction.isFresh = true;
             client = segment.isAcknowledging() ? opposite(direction) : direction;
@@ -73,7 +74,7 @@ final class CapturedConnection {
                 isForeign = true;
                 return;
             }
-            conversation = new Conversation(String.valueOf(from.side), () -> now);
+            conversation = new Conversation(String.valueOf(from.side), () -> String.valueOf(from.target), () -> now);
         }
         Exchange exchange = conversation.request(frame);
         if (exchange.expectsResponse()) {
@@ -108,6 +109,7 @@ final class CapturedConnection {
 
         private final TcpStream stream = new TcpStream(this);
         private TcpSegment.@Nullable Side side;
+        private TcpSegment.@Nullable Side target;
         private @Nullable FrameDecoder frames;
         private boolean isOver;
 

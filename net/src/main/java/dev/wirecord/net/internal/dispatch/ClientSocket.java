@@ -14,7 +14,9 @@ import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
 import java.net.SocketException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
 public final class ClientSocket {
@@ -45,12 +47,18 @@ public final class ClientSocket {
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
     public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
             throws IOException {
+        this(transport, brokerId, transport.local().toString()::toString, limits, dispatcher);
+    }
+
+    /** Creates a socket whose exchanges name another broker than the local address: a proxy's upstream broker. */
+    public ClientSocket(Transport transport, OptionalInt brokerId, Supplier<String> broker, ConnectionLimits limits, Dispatcher dispatcher)
+            throws IOException {
         this.transport = transport;
         this.limits = limits;
         this.dispatcher = dispatcher;
         this.session = new ClientSession(
                 transport.remoteAddress(), brokerId, transport.handshake(), transport.activity()::setBusy);
-        this.conversation = new Conversation(transport.peer().toString());
+        this.conversation = new Conversation(transport.peer().toString(), broker, InstantSource.system());
         this.queue = new ResponseQueue(
                 dispatcher.filters().isPresent()
                         ? Math.min(limits.maxInFlightRequests(), FilterStage.MAX_IN_FLIGHT_REQUESTS)

@@ -8,6 +8,7 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public final class Request {
     /** Creates a request that a stage sends for this one. Its response returns to that stage, so it is never streamed. */
     Request derive(ByteBuffer frame) {
         Request derived = new Request(
-                new Conversation(exchange.client()).request(frame), session, frames, origin == null ? this : origin);
+                new Conversation(exchange.client(), () -> exchange.broker().orElse(""), InstantSource.system()).request(frame), session, frames, origin == null ? this : origin);
         derived.requireWholeResponse();
         return derived;
     }

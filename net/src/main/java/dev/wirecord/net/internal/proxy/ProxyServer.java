@@ -68,9 +68,9 @@ public final class ProxyServer {
     }
 
     private void serve(Transport transport, ProxyPort port) throws IOException {
-        // The TLS handshake comes first, so that a client without a certificate holds no connection to a broker.
-        ClientSocket client = new ClientSocket(transport, port.brokerId(), limits, dispatcher);
         UpstreamConnection broker = new UpstreamConnection(port, cluster, clusterTls);
+        // The TLS handshake comes first, so that a client without a certificate holds no connection to a broker.
+        ClientSocket client = new ClientSocket(transport, port.brokerId(), broker::address, limits, dispatcher);
         // This also ends a write to a broker that does not read.
         transport.onClose(broker::close);
         ProxyConnection connection = new ProxyConnection(client, broker, port, dispatcher, rewriter);

@@ -31,7 +31,7 @@ final class UpstreamConnection implements AutoCloseable {
     /** Short enough for a client to reach the next candidate before its own timeout. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
 
-    private record Connected(Endpoint address, Transport transport, FrameInput frames) {}
+    private record Connected(Endpoint address, String name, Transport transport, FrameInput frames) {}
 
     private final ProxyPort port;
     private final ProxiedCluster cluster;
@@ -60,7 +60,7 @@ final class UpstreamConnection implements AutoCloseable {
                     throw new IOException("Cannot connect to " + address + ": it is a port of this proxy");
                 }
                 Transport transport = Dialer.dial(address, tls, Deadline.in(timeout()));
-                current = new Connected(address, transport, FrameInput.responses(transport.in()));
+                current = new Connected(address, address.toString(), transport, FrameInput.responses(transport.in()));
                 if (isClosed) {
                     transport.close();
                 }
@@ -125,6 +125,12 @@ final class UpstreamConnection implements AutoCloseable {
     /** Makes later connections try the other candidates first. */
     void demote() {
         port.demote(connected().address());
+    }
+
+    /** Returns the broker's {@code host:port}, or an empty string before the first connection. */
+    String address() {
+        Connected connected = current;
+        return connected == null ? "" : connected.name();
     }
 
     boolean usesTls() {

@@ -46,6 +46,10 @@ public final class Transport {
         return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getPort());
     }
 
+    public Endpoint local() {
+        return new Endpoint(socket.getLocalAddress().getHostAddress(), socket.getLocalPort());
+    }
+
     public InetSocketAddress remoteAddress() {
         return new InetSocketAddress(socket.getInetAddress(), socket.getPort());
     }

@@ -1,0 +1,135 @@
+package dev.wirecord.net.capture;
+
+import dev.wirecord.conversation.Exchange;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** An exchange in a capture together with its outcome, or something else that happened on a connection. */
+public final class CaptureEvent {
+
+    /** The kinds of events. Those up to {@link #REQUESTS_ONLY} have an exchange. Later releases may add kinds. */
+    public enum Kind {
+        /** The request has a response. */
+        RESPONDED,
+        /** The request is a Produce request with {@code acks=0}. */
+        NO_RESPONSE_EXPECTED,
+        /** The capture lacks the response: packets are missing, or the broker responded to a later request. */
+        RESPONSE_MISSING,
+        /** The broker reset the connection while the request was in flight. */
+        RESET_BY_BROKER,
+        /** The client reset the connection while the request was in flight. */
+        RESET_BY_CLIENT,
+        /** The broker closed the connection while the request was in flight. */
+        CLOSED_BY_BROKER,
+        /** The client closed the connection while the request was in flight. */
+        CLOSED_BY_CLIENT,
+        /** The capture ended while the request was in flight. */
+        END_OF_CAPTURE,
+        /** The capture has no packets from the broker on this connection. */
+        REQUESTS_ONLY,
+
+        /** A response matches no in-flight request. */
+        UNMATCHED_RESPONSE,
+        /** Packets of one direction are missing from the capture. */
+        GAP,
+        /** The broker's host replied to a connection attempt with a reset. */
+        CONNECTION_REFUSED,
+        /** A connection without in-flight requests was reset. */
+        CONNECTION_RESET,
+        /** The capture has no reply to a connection attempt. */
+        CONNECT_NO_REPLY,
+        /** The capture starts in the middle of a connection, and no frame boundary could be established. */
+        AMBIGUOUS_START,
+        /** The connection uses TLS and cannot be decoded. */
+        TLS,
+        /** The capture has no packets from the client, and responses cannot be decoded without their requests. */
+        RESPONSES_ONLY,
+        /** A frame has an invalid size or header. */
+        MALFORMED_FRAME
+    }
+
+    private final Kind kind;
+    private final Instant time;
+    private final String client;
+    private final String broker;
+    private final @Nullable Exchange exchange;
+    private final String detail;
+    private final long bytes;
+    private final OptionalInt correlationId;
+
+    CaptureEvent(Kind kind, Instant time, String client, String broker, String detail, long bytes, OptionalInt correlationId) {
+        this.kind = kind;
+        this.time = time;
+        this.client = client;
+        this.broker = broker;
+        this.exchange = null;
+        this.detail = detail;
+        this.bytes = bytes;
+        this.correlationId = correlationId;
+    }
+
+    private CaptureEvent(Kind kind, Exchange exchange) {
+        this.kind = kind;
+        this.time = exchange.time();
+        this.client = exchange.client();
+        this.broker = exchange.broker().orElse("");
+        this.exchange = exchange;
+        this.detail = "";
+        this.bytes = 0;
+        this.correlationId = OptionalInt.empty();
+    }
+
+    static CaptureEvent of(Kind kind, Exchange exchange) {
+        return new CaptureEvent(kind, exchange);
+    }
+
+    /** Returns the kind of event. */
+    public Kind kind() {
+        return kind;
+    }
+
+    /** Returns the capture timestamp of the event; for an exchange, that of its request. */
+    public Instant time() {
+        return time;
+    }
+
+    /** Returns the client's address as {@code host:port}. */
+    public String client() {
+        return client;
+    }
+
+    /** Returns the broker's address as {@code host:port}. */
+    public String broker() {
+        return broker;
+    }
+
+    /**
+     * Returns the exchange, if the kind has one. A frame that was captured only in part ends at its first missing byte and keeps its
+     * original size prefix, so it is shorter than that prefix declares.
+     */
+    public Optional<Exchange> exchange() {
+        return Optional.ofNullable(exchange);
+    }
+
+    /** Returns a description, such as {@code connection reset by the broker}; an empty string for an exchange. It quotes no payload. */
+    public String detail() {
+        return detail;
+    }
+
+    /** Returns the size of an unmatched response with its size prefix, of a gap, or of the skipped data; otherwise 0. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns the correlation id of an unmatched response. It is empty for other kinds, and if the frame may be a SASL token. */
+    public OptionalInt correlationId() {
+        return correlationId;
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + client + " -> " + broker + ": " + (exchange == null ? detail : exchange);
+    }
+}
