@@ -156,7 +156,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
                 return found.get();
             }
             if (!log.awaitChange(seen, end)) {
-                throw new AssertionError("No such " + request.getSimpleName() + " within " + Deadline.seconds(limit)
+                throw new AssertionError("No matching " + request.getSimpleName() + " within " + Deadline.seconds(limit)
                         + ". These APIs were called: " + callsByApi());
             }
         }

@@ -72,7 +72,7 @@ public final class KafkaServerBuilder {
      */
     public KafkaServerBuilder advertisedPort(int port) {
         if (port < 1 || port > MAX_PORT) {
-            throw new IllegalArgumentException("A port is from 1 to " + MAX_PORT + ", and this is " + port + ".");
+            throw new IllegalArgumentException("advertisedPort must be from 1 to " + MAX_PORT + ", but was " + port);
         }
         advertisedPort = port;
         return this;

@@ -200,7 +200,7 @@ public final class MockBroker implements ScriptedBroker {
     public void verify(Duration limit) {
         rules.verify(limit);
         if (!exchanges().await(() -> !exchanges().all().isEmpty(), limit)) {
-            throw new AssertionError("No client has asked the mock at " + address() + ".");
+            throw new AssertionError("No client has sent a request to the mock at " + address() + ".");
         }
     }
 
@@ -254,7 +254,7 @@ public final class MockBroker implements ScriptedBroker {
 
     private void requireBroker(int broker) {
         if (!cluster.brokers().contains(broker)) {
-            throw new IllegalArgumentException("There is no broker " + broker + ", but " + cluster.brokers() + ".");
+            throw new IllegalArgumentException("broker must be one of " + cluster.brokers() + ", but was " + broker);
         }
     }
 

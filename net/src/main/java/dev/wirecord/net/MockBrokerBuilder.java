@@ -204,7 +204,7 @@ public final class MockBrokerBuilder {
      */
     public MockBrokerBuilder maxStoredBytes(long bytes) {
         if (bytes < 0) {
-            throw new IllegalArgumentException("Nothing has " + bytes + " bytes.");
+            throw new IllegalArgumentException("maxStoredBytes must not be negative, but was " + bytes);
         }
         maxStoredBytes = bytes;
         return this;
@@ -295,9 +295,9 @@ public final class MockBrokerBuilder {
         return this;
     }
 
-    private static int requirePositive(int count, String what) {
+    private static int requirePositive(int count, String name) {
         if (count < 1) {
-            throw new IllegalArgumentException("There are at least 1 " + what + ", and this is " + count + ".");
+            throw new IllegalArgumentException(name + " must be at least 1, but was " + count);
         }
         return count;
     }

@@ -84,7 +84,7 @@ public final class MockGroup {
     public void expel(String member) {
         if (lock.call(() -> coordinator.expel(id, member)) == 0) {
             throw new IllegalArgumentException(
-                    "The group \"" + id + "\" has no member \"" + member + "\", but " + members() + ".");
+                    "member must be one of the members " + members() + " of group \"" + id + "\", but was \"" + member + "\"");
         }
     }
 
@@ -141,9 +141,7 @@ public final class MockGroup {
     public void awaitCommitted(String topic, int partition, long offset, Duration limit) {
         if (!exchanges.await(() -> committed(topic, partition).orElse(-1) >= offset, limit)) {
             OptionalLong last = committed(topic, partition);
-            throw new AssertionError("The group \"" + id + "\" has committed "
-                    + (last.isEmpty() ? "nothing" : "the offset " + last.getAsLong()) + " for " + topic + "-"
-                    + partition + " after " + Deadline.seconds(limit) + ", and not " + offset + ".");
+            throw new AssertionError("Expected group \"" + id + "\" to commit offset " + offset + " for " + topic + "-" + partition + " within " + Deadline.seconds(limit) + ", but " + (last.isEmpty() ? "it has no committed offset" : "the committed offset is " + last.getAsLong()) + ".");
         }
     }
 
@@ -166,8 +164,7 @@ public final class MockGroup {
      */
     public List<MockDelivery> awaitAccepted(String topic, int count, Duration limit) {
         if (!exchanges.await(() -> accepted(topic) >= count, limit)) {
-            throw new AssertionError("The group \"" + id + "\" has accepted " + accepted(topic) + " records of \""
-                    + topic + "\" after " + Deadline.seconds(limit) + ", and not " + count + ": " + deliveries(topic));
+            throw new AssertionError("Expected group \"" + id + "\" to accept " + count + " records of topic \"" + topic + "\" within " + Deadline.seconds(limit) + ", but it accepted " + accepted(topic) + ": " + deliveries(topic));
         }
         return deliveries(topic);
     }

@@ -66,7 +66,7 @@ public final class RecordedExchange<Q, R> {
     @SuppressWarnings("unchecked") // an exchange is found by the record of its request
     public Q request() {
         if (exchange.isToken()) {
-            throw new IllegalStateException("A token of SASL is no request.");
+            throw new IllegalStateException("This exchange is a raw SASL token and has no request body.");
         }
         return (Q) frames().decodeRequest(redactor.request(exchange)).body();
     }
@@ -113,12 +113,12 @@ public final class RecordedExchange<Q, R> {
     /** One line, such as {@code "Produce v13 from 127.0.0.1:50112: NOT_LEADER_OR_FOLLOWER after 3 ms"}. */
     @Override
     public String toString() {
-        String asked = api() + (exchange.isToken() ? "" : " v" + id().apiVersion()) + " from " + client();
+        String description = api() + (exchange.isToken() ? "" : " v" + id().apiVersion()) + " from " + client();
         String errors = errors().isEmpty()
-                ? "answered"
+                ? "responded"
                 : String.join(", ", errors().stream().map(KafkaError::name).toList());
         return latency()
-                .map(latency -> asked + ": " + errors + " after " + latency.toMillis() + " ms")
-                .orElse(asked + ": no answer");
+                .map(latency -> description + ": " + errors + " after " + latency.toMillis() + " ms")
+                .orElse(description + ": no response");
     }
 }

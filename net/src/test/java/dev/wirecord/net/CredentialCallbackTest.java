@@ -82,7 +82,7 @@ class CredentialCallbackTest {
                             UncheckedIOException.class,
                             KafkaConnection.to(server.address()).sasl(client)::open)
                     .toString();
-            assertTrue(error.contains("The user name or the password is wrong."), error);
+            assertTrue(error.contains("Invalid user name or password."), error);
             assertTrue(log.await("credential callback failed").get(0).contains(logged));
             assertEquals(List.of(), log.containing(PASSWORD));
         }

@@ -131,7 +131,7 @@ class ExchangesTest {
         AssertionError missing =
                 assertThrows(AssertionError.class, () -> server.await(FetchRequest.class, Duration.ofMillis(50)));
         assertEquals(
-                "No such FetchRequest within 0.05 s. These APIs were called: ApiVersions (1), Heartbeat (1)",
+                "No matching FetchRequest within 0.05 s. These APIs were called: ApiVersions (1), Heartbeat (1)",
                 missing.getMessage());
     }
 
@@ -155,7 +155,7 @@ class ExchangesTest {
 
         RecordedExchange<?, ?> lost = server.await(HeartbeatRequest.class, LIMIT);
         assertTrue(lost.response().isEmpty());
-        assertTrue(lost.toString().endsWith(": no answer"), lost.toString());
+        assertTrue(lost.toString().endsWith(": no response"), lost.toString());
     }
 
     @Test

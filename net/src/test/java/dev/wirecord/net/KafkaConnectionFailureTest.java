@@ -90,7 +90,7 @@ class KafkaConnectionFailureTest {
                         KafkaConnection.to(stub.address()).requestTimeout(SHORT).open()) {
             Throwable cause = failure(broker.send(REQUEST));
             assertInstanceOf(SocketTimeoutException.class, cause);
-            assertEquals(stub.address() + " did not answer HeartbeatRequest within 0.3 s.", cause.getMessage());
+            assertEquals(stub.address() + " did not respond to HeartbeatRequest within 0.3 s.", cause.getMessage());
             assertSame(cause, failure(broker.send(REQUEST)));
         }
     }
@@ -177,7 +177,7 @@ class KafkaConnectionFailureTest {
                 }
                 UncheckedIOException refusal = assertThrows(UncheckedIOException.class, connection::open);
                 assertInstanceOf(SocketTimeoutException.class, refusal.getCause());
-                assertEquals("There is no connection to " + stub.address() + " after 0.3 s.", refusal.getMessage());
+                assertEquals("Timed out connecting to " + stub.address() + " after 0.3 s.", refusal.getMessage());
             }
         }
     }
@@ -226,7 +226,7 @@ class KafkaConnectionFailureTest {
             IllegalArgumentException refusal =
                     assertThrows(IllegalArgumentException.class, () -> KafkaConnection.open(cluster.address()));
             assertEquals(
-                    "\"" + cluster.address() + "\" is more than one address. Write that of a single broker.",
+                    "address must be the host:port of a single broker, but was \"" + cluster.address() + "\"",
                     refusal.getMessage());
         }
     }
@@ -236,16 +236,16 @@ class KafkaConnectionFailureTest {
         byte[] http = "HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         try (StubBroker stub = StubBroker.start(peer -> peer.answerWith(http))) {
             assertEquals(
-                    lost(stub, "the port speaks HTTP, not Kafka's protocol"),
+                    lost(stub, "the port uses HTTP, not the Kafka protocol"),
                     refusal(stub).getMessage());
         }
         byte[] alert = HexFormat.of().parseHex("15030300020246");
         try (StubBroker stub = StubBroker.start(peer -> peer.answerWith(alert))) {
-            assertNeedsTls(lost(stub, "the port speaks TLS, and this connection does not"), refusal(stub));
+            assertNeedsTls(lost(stub, "the listener uses TLS, but this connection is plaintext"), refusal(stub));
         }
         try (StubBroker stub = StubBroker.start(StubBroker.Peer::read)) {
             assertNeedsTls(
-                    lost(stub, "it was closed before the first answer (does the port want TLS?)"), refusal(stub));
+                    lost(stub, "it was closed before the first response (does the listener require TLS?)"), refusal(stub));
         }
     }
 
@@ -288,7 +288,7 @@ class KafkaConnectionFailureTest {
 
             assertEquals(List.of(), threads(stub));
             assertEquals(
-                    "The connection to " + stub.address() + " was closed by this side.",
+                    "The connection to " + stub.address() + " was closed by the client.",
                     failure(open).getMessage());
             broker.close();
         }

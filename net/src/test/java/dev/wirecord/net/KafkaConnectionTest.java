@@ -248,9 +248,9 @@ class KafkaConnectionTest {
                 KafkaConnection.to(secure.tls()).tls(SSLContext.getDefault()));
         assertRefused(
                 SSLException.class,
-                "does the port speak TLS?",
+                "does the listener use TLS?",
                 KafkaConnection.to(kafka.bootstrapServers()).tls(trust));
-        assertRefused(SSLException.class, "the port speaks TLS", KafkaConnection.to(secure.tls()));
+        assertRefused(SSLException.class, "the listener uses TLS", KafkaConnection.to(secure.tls()));
     }
 
     @Test
@@ -294,11 +294,11 @@ class KafkaConnectionTest {
         }
         assertRefused(
                 AuthenticationException.class,
-                "refuses the login: Authentication failed: Invalid username or password",
+                "Authentication with " + secure.sasl() + " failed: Authentication failed: Invalid username or password",
                 KafkaConnection.to(secure.sasl()).sasl(plain("a wrong secret")));
         assertRefused(
                 AuthenticationException.class,
-                "It offers PLAIN, SCRAM-SHA-256, OAUTHBEARER.",
+                "Enabled mechanisms: PLAIN, SCRAM-SHA-256, OAUTHBEARER.",
                 KafkaConnection.to(secure.sasl()).sasl(host -> client("CRAM-MD5", "secret")));
         assertRefused(
                 AuthenticationException.class,
@@ -411,7 +411,7 @@ class KafkaConnectionTest {
         }
         assertRefused(
                 AuthenticationException.class,
-                "refuses the login",
+                "Authentication with " + secure.sasl() + " failed",
                 KafkaConnection.to(secure.sasl()).sasl(host -> client("SCRAM-SHA-256", "a wrong secret")));
     }
 

@@ -224,7 +224,7 @@ class MockStressTest {
 
         private void joinAndExpel() {
             send(MockRequests.joinConsumerGroup(name, name, anyTopic()));
-            tolerate("has no member", () -> kafka.group(name).expel(name));
+            tolerate("member must be one of the members", () -> kafka.group(name).expel(name));
             assertEquals(List.of(), kafka.group(name).members());
         }
 

@@ -55,7 +55,7 @@ class CheckedRecordsTest {
         }
     }
 
-    private static final String REFUSED = "org.example.Customer refuses to be made of its defaults:"
+    private static final String REFUSED = "org.example.Customer rejects its default values:"
             + " java.lang.IllegalArgumentException: a customer has a name";
 
     @Test

@@ -21,7 +21,7 @@ public record CodecEntry(
     /** Rejects an API key that is not an int16. */
     public CodecEntry {
         if (apiKey != (short) apiKey) {
-            throw new IllegalArgumentException(apiKey + " is not an int16, as API keys are");
+            throw new IllegalArgumentException("apiKey must be an int16, but was " + apiKey);
         }
     }
 
@@ -34,7 +34,7 @@ public record CodecEntry(
     public static CodecEntry parse(String scope, String line) {
         String[] words = line.split(" ");
         if (words.length < LEAST_WORDS || words.length > LEAST_WORDS + 1) {
-            throw new IllegalArgumentException("\"" + line + "\" is not an entry of a codec");
+            throw new IllegalArgumentException("malformed codec index entry \"" + line + "\"");
         }
         String recordName = scope + words[words.length - 1];
         return new CodecEntry(

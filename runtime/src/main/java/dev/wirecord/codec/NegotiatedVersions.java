@@ -91,7 +91,7 @@ public final class NegotiatedVersions {
 
     private <T> VersionChoice<T> choice(MessageCodec<T> codec) {
         if (codec.type() != MessageType.REQUEST) {
-            throw new IllegalArgumentException(codec.name() + " is no request, and versions are chosen for requests");
+            throw new IllegalArgumentException(codec.name() + " is not a request; versions are negotiated for requests only");
         }
         Versions common = common(codec.apiKey());
         if (common.isNone()) {

@@ -47,7 +47,7 @@ final class Lz4Input extends BlockInput {
         take((flags & Lz4Frame.CONTENT_SIZE) != 0 ? Long.BYTES : 0);
         int checksum = take(1);
         if (headerChecked && (byte) (hash.hash(bytes, header, checksum - header, 0) >> 8) != bytes[checksum]) {
-            throw new IOException("the frame's header does not have its checksum");
+            throw new IOException("frame header checksum mismatch");
         }
     }
 
@@ -82,7 +82,7 @@ final class Lz4Input extends BlockInput {
         }
         at = take(length);
         if (blockChecksums && hash.hash(bytes, at, length, 0) != Lz4Frame.getInt(bytes, take(Integer.BYTES))) {
-            throw new IOException("a block does not have its checksum");
+            throw new IOException("block checksum mismatch");
         }
         most = stored ? length : (int) Math.min(blockSize, (long) length * HIGHEST_RATIO);
         return most;

@@ -6,27 +6,27 @@ import java.util.Optional;
  * The error codes of Kafka 4.4: every {@code int16} in a response whose name ends in {@code ErrorCode} is one of them.
  */
 public enum KafkaError {
-    UNKNOWN_SERVER_ERROR(-1, false, "The broker failed in a way that has no code of its own; its log says more."),
-    NONE(0, false, "Nothing went wrong."),
+    UNKNOWN_SERVER_ERROR(-1, false, "The broker failed unexpectedly; see its log for details."),
+    NONE(0, false, "No error."),
     OFFSET_OUT_OF_RANGE(
             1,
             false,
             "The partition has no record at that offset: it was deleted, or nothing has been written there yet."),
-    CORRUPT_MESSAGE(2, true, "A record batch arrived damaged, so its checksum or its size is wrong."),
+    CORRUPT_MESSAGE(2, true, "A record batch is corrupt: its checksum or size is invalid."),
     UNKNOWN_TOPIC_OR_PARTITION(3, true, "The topic or partition does not exist, or this broker has no replica of it."),
-    INVALID_FETCH_SIZE(4, false, "A fetch asked for a number of bytes that makes no sense."),
+    INVALID_FETCH_SIZE(4, false, "The requested fetch size is invalid."),
     LEADER_NOT_AVAILABLE(5, true, "The partition has no leader at the moment; a new one is being elected."),
     NOT_LEADER_OR_FOLLOWER(
             6,
             true,
-            "Another broker leads the partition, or this one has no replica of it; new metadata says where to go."),
-    REQUEST_TIMED_OUT(7, true, "The work took longer than the request allows."),
+            "Another broker leads the partition, or this one has no replica of it; the client must refresh its metadata."),
+    REQUEST_TIMED_OUT(7, true, "The operation exceeded the request's timeout."),
     BROKER_NOT_AVAILABLE(8, false, "The broker that is needed is not running."),
     REPLICA_NOT_AVAILABLE(9, true, "This broker should have a replica of the partition but cannot serve it yet."),
     MESSAGE_TOO_LARGE(10, false, "A record batch is larger than the topic accepts."),
     STALE_CONTROLLER_EPOCH(11, false, "The request comes from a controller that has been replaced."),
-    OFFSET_METADATA_TOO_LARGE(12, false, "The text committed with an offset is longer than the broker stores."),
-    NETWORK_EXCEPTION(13, true, "The connection ended before the answer came; clients report this themselves."),
+    OFFSET_METADATA_TOO_LARGE(12, false, "The metadata of the committed offset exceeds the broker's limit."),
+    NETWORK_EXCEPTION(13, true, "The connection closed before the response arrived; clients report this themselves."),
     COORDINATOR_LOAD_IN_PROGRESS(14, true, "The coordinator has just taken over and is still reading its state."),
     COORDINATOR_NOT_AVAILABLE(15, true, "The group or transaction has no coordinator at the moment."),
     NOT_COORDINATOR(
@@ -38,8 +38,8 @@ public enum KafkaError {
     NOT_ENOUGH_REPLICAS_AFTER_APPEND(
             20, true, "The records were written, but too few replicas were in sync to confirm them."),
     INVALID_REQUIRED_ACKS(
-            21, false, "A producer can ask for 0, 1 or all (-1) acknowledgements, and asked for something else."),
-    ILLEGAL_GENERATION(22, false, "The member refers to a generation of the group that is over."),
+            21, false, "The producer's acks must be 0, 1 or all (-1)."),
+    ILLEGAL_GENERATION(22, false, "The member refers to a stale generation of the group."),
     INCONSISTENT_GROUP_PROTOCOL(
             23, false, "The member and the rest of the group have no assignment strategy in common, or it named none."),
     INVALID_GROUP_ID(24, false, "The group id is empty or cannot be used here."),
@@ -47,7 +47,7 @@ public enum KafkaError {
             25, false, "The group has no member with this id; it may have been removed for not sending heartbeats."),
     INVALID_SESSION_TIMEOUT(26, false, "The session timeout is shorter or longer than the broker allows."),
     REBALANCE_IN_PROGRESS(
-            27, false, "The group is assigning its partitions again, and every member has to join again."),
+            27, false, "The group is rebalancing, and every member must rejoin."),
     INVALID_COMMIT_OFFSET_SIZE(28, false, "The committed offsets do not fit into one record of the offsets topic."),
     TOPIC_AUTHORIZATION_FAILED(29, false, "The user has no permission for this operation on the topic."),
     GROUP_AUTHORIZATION_FAILED(30, false, "The user has no permission for this operation on the group."),
@@ -61,14 +61,14 @@ public enum KafkaError {
     INVALID_PARTITIONS(37, false, "A topic cannot have this number of partitions."),
     INVALID_REPLICATION_FACTOR(
             38, false, "There are too few brokers for this many replicas, or the number is below 1."),
-    INVALID_REPLICA_ASSIGNMENT(39, false, "Partitions cannot be placed on brokers in the way that was asked for."),
-    INVALID_CONFIG(40, false, "A setting has an unknown name or a value that is not allowed."),
+    INVALID_REPLICA_ASSIGNMENT(39, false, "The requested replica assignment is invalid."),
+    INVALID_CONFIG(40, false, "A config has an unknown name or an invalid value."),
     NOT_CONTROLLER(41, true, "Only the active controller can do this, and this node is not it."),
-    INVALID_REQUEST(42, false, "The request contradicts itself or lacks something; the broker's log may say what."),
+    INVALID_REQUEST(42, false, "The request is inconsistent or incomplete; the broker's log may have details."),
     UNSUPPORTED_FOR_MESSAGE_FORMAT(
             43, false, "The partition's records are stored in a format that is too old for this."),
     POLICY_VIOLATION(44, false, "A policy that the cluster's operators installed forbids this."),
-    OUT_OF_ORDER_SEQUENCE_NUMBER(45, false, "Batches of this producer are missing before the one that came."),
+    OUT_OF_ORDER_SEQUENCE_NUMBER(45, false, "The producer's sequence numbers have a gap before this batch."),
     DUPLICATE_SEQUENCE_NUMBER(46, false, "The broker already has this batch."),
     INVALID_PRODUCER_EPOCH(
             47, false, "The producer uses an old epoch, so another one has probably taken over from it."),
@@ -99,7 +99,7 @@ public enum KafkaError {
             "Delegation tokens are managed only over connections that were authenticated by something else."),
     DELEGATION_TOKEN_AUTHORIZATION_FAILED(
             65, false, "The user has no permission for this operation on the delegation token."),
-    DELEGATION_TOKEN_EXPIRED(66, false, "The delegation token is no longer valid, because its time is over."),
+    DELEGATION_TOKEN_EXPIRED(66, false, "The delegation token has expired."),
     INVALID_PRINCIPAL_TYPE(67, false, "Principals of this type cannot be used here."),
     NON_EMPTY_GROUP(68, false, "The group still has members."),
     GROUP_ID_NOT_FOUND(69, false, "There is no group with this id."),
@@ -120,7 +120,7 @@ public enum KafkaError {
     PREFERRED_LEADER_NOT_AVAILABLE(
             80, true, "The replica that should lead the partition is not running or not in sync."),
     GROUP_MAX_SIZE_REACHED(81, false, "The group has as many members as the broker allows."),
-    FENCED_INSTANCE_ID(82, false, "Another member with the same group.instance.id has taken this one's place."),
+    FENCED_INSTANCE_ID(82, false, "Another member with the same group.instance.id has fenced this one."),
     ELIGIBLE_LEADERS_NOT_AVAILABLE(83, true, "No replica that may lead the partition is running."),
     ELECTION_NOT_NEEDED(84, true, "The partition already has the leader that an election would choose."),
     NO_REASSIGNMENT_IN_PROGRESS(
@@ -129,21 +129,21 @@ public enum KafkaError {
     INVALID_RECORD(
             87,
             false,
-            "The broker checked a record and refused it, for example for a missing key in a compacted topic."),
+            "A record failed the broker's validation, for example for a missing key in a compacted topic."),
     UNSTABLE_OFFSET_COMMIT(88, true, "A transaction that commits offsets of the partition has not ended yet."),
     THROTTLING_QUOTA_EXCEEDED(
             89, true, "The client has created or deleted more partitions than its quota allows for now."),
-    PRODUCER_FENCED(90, false, "A newer producer with the same transactional id has taken over."),
+    PRODUCER_FENCED(90, false, "A newer producer with the same transactional id has fenced this one."),
     RESOURCE_NOT_FOUND(
             91, false, "The request refers to something that does not exist, such as a user without credentials."),
-    DUPLICATE_RESOURCE(92, false, "The request names the same thing twice."),
+    DUPLICATE_RESOURCE(92, false, "The request names the same resource twice."),
     UNACCEPTABLE_CREDENTIAL(
             93, false, "The new credentials break a rule, such as too few iterations or an empty user name."),
     INCONSISTENT_VOTER_SET(94, false, "One of the two controllers is not a voter in the view of the other."),
     INVALID_UPDATE_VERSION(95, false, "The feature cannot be set to this level."),
     FEATURE_UPDATE_FAILED(96, false, "The controller could not store the new feature levels."),
     PRINCIPAL_DESERIALIZATION_FAILURE(
-            97, false, "The controller could not read on whose behalf a broker forwarded the request."),
+            97, false, "The controller could not deserialize the principal of a forwarded request."),
     SNAPSHOT_NOT_FOUND(98, false, "The node no longer has this snapshot of the metadata."),
     POSITION_OUT_OF_RANGE(99, false, "The snapshot has no byte at this position."),
     UNKNOWN_TOPIC_ID(
@@ -157,15 +157,15 @@ public enum KafkaError {
     FETCH_SESSION_TOPIC_ID_ERROR(106, true, "One fetch session used both names and ids for its topics."),
     INELIGIBLE_REPLICA(
             107, false, "A replica that should count as in sync is on a broker that is fenced or shutting down."),
-    NEW_LEADER_ELECTED(108, false, "The partition was changed as asked, which made another replica its leader."),
+    NEW_LEADER_ELECTED(108, false, "The partition was changed as requested, which made another replica its leader."),
     OFFSET_MOVED_TO_TIERED_STORAGE(
             109, false, "These records are no longer on the leader's disk, only in remote storage."),
     FENCED_MEMBER_EPOCH(
             110,
             false,
-            "The group has gone on without the member, which has to give up its partitions and join again."),
+            "The member was fenced, and must give up its partitions and rejoin."),
     UNRELEASED_INSTANCE_ID(111, false, "Another member still uses this group.instance.id and has to leave first."),
-    UNSUPPORTED_ASSIGNOR(112, false, "The group's coordinator does not have the assignor that the member asks for."),
+    UNSUPPORTED_ASSIGNOR(112, false, "The group's coordinator does not support the requested assignor."),
     STALE_MEMBER_EPOCH(113, false, "The member's epoch has changed; the next heartbeat tells it the new one."),
     MISMATCHED_ENDPOINT_TYPE(
             114, false, "The request is for a controller and went to a broker, or the other way round."),
@@ -182,7 +182,7 @@ public enum KafkaError {
     SHARE_SESSION_NOT_FOUND(122, true, "The broker no longer has the share session; the consumer starts another."),
     INVALID_SHARE_SESSION_EPOCH(123, true, "A request of the share session was lost or came twice."),
     FENCED_STATE_EPOCH(124, false, "The share group's state has a newer epoch than the request."),
-    INVALID_VOTER_KEY(125, false, "The id and directory of the voter do not belong to the node that was asked."),
+    INVALID_VOTER_KEY(125, false, "The id and directory of the voter do not belong to the receiving node."),
     DUPLICATE_VOTER(126, false, "The node is a voter already."),
     VOTER_NOT_FOUND(127, false, "The node is not a voter."),
     INVALID_REGULAR_EXPRESSION(128, false, "The pattern for topic names has a syntax error."),
@@ -194,11 +194,11 @@ public enum KafkaError {
     STREAMS_INVALID_TOPOLOGY_EPOCH(131, false, "The member announced a topology epoch that is not possible."),
     STREAMS_TOPOLOGY_FENCED(132, false, "The streams group has moved on to a newer topology than the member's."),
     SHARE_SESSION_LIMIT_REACHED(133, true, "The broker has as many share sessions as it allows."),
-    GROUP_DELETION_FAILED(134, false, "The group could not be deleted; the message in its result says why."),
+    GROUP_DELETION_FAILED(134, false, "The group could not be deleted; see the error message in its result."),
     STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED(
             135,
             false,
-            "The broker could not store the description of the topology; the message in the response says why."),
+            "The broker could not store the description of the topology; see the error message in the response."),
     CONTROLLER_ID_NOT_REGISTERED(136, false, "No controller is registered with this id.");
 
     private static final KafkaError[] ALL = values();

@@ -56,7 +56,7 @@ public final class InvalidValueException extends KafkaCodecException {
             return cause;
         }
         InvalidValueException refused =
-                new InvalidValueException(record.getName() + " refuses to be made of its defaults: " + cause);
+                new InvalidValueException(record.getName() + " rejects its default values: " + cause);
         refused.initCause(cause);
         return refused;
     }

@@ -82,7 +82,7 @@ final class BatchesWalk {
         String whole = left < BEHIND_LENGTH
                 ? ""
                 : " of " + (BEHIND_LENGTH + (long) in.copy().skip(LENGTH).readInt32());
-        String note = "the beginning of a batch that is cut off: " + left + whole + " bytes";
+        String note = "truncated batch: " + left + whole + " bytes";
         tree.section(NodeKind.PART, name(index), "partial RecordBatch", note, start);
         tree.value(in.readByteBuffer(left), LengthPrefix.NONE, 0);
         tree.end(end);

@@ -72,7 +72,7 @@ public final class Explainer {
      */
     public Explainer abridged(int elements) {
         if (elements < 1) {
-            throw new IllegalArgumentException(elements + " elements are too few to show where a list begins and ends");
+            throw new IllegalArgumentException("elements must be at least 1, but was " + elements);
         }
         return new Explainer(settings.withAtEachEnd(elements));
     }

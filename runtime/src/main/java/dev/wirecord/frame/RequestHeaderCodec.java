@@ -42,7 +42,7 @@ final class RequestHeaderCodec extends MessageCodec<RequestHeader> {
                         .nullable("1+")
                         .flexible(Versions.NONE)
                         .ignorable()
-                        .about("Who the client says it is."));
+                        .about("The client id."));
         return schemaOf(List.of(), false, body, "The header of a request.");
     }
 

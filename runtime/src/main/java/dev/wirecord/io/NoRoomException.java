@@ -12,7 +12,7 @@ final class NoRoomException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private NoRoomException() {
-        super("the buffer has no room", null, false, false);
+        super("the buffer is full", null, false, false);
     }
 
     /** The one exception. Whoever throws it does not name its class, which nobody loads before it is thrown. */

@@ -209,8 +209,7 @@ abstract sealed class BatchSettings permits RecordBatchBuilder {
         }
         long delta = lastOffset - baseOffset;
         if (delta < recordsDelta || delta > Integer.MAX_VALUE) {
-            throw new InvalidValueException("the last offset " + lastOffset + ", where " + (baseOffset + recordsDelta)
-                    + " to " + Integer.MAX_VALUE + " more can follow");
+            throw new InvalidValueException("last offset must be at least " + (baseOffset + recordsDelta) + " and at most " + Integer.MAX_VALUE + " above the base offset, but was " + lastOffset);
         }
         return (int) delta;
     }
@@ -244,13 +243,13 @@ abstract sealed class BatchSettings permits RecordBatchBuilder {
 
     private void requireNoRecord() {
         if (records.count() > 0) {
-            throw new IllegalStateException("records have been appended");
+            throw new IllegalStateException("base offset and delete horizon must be set before the first record");
         }
     }
 
     private static long requireNotNegative(long value, String what) {
         if (value < 0) {
-            throw new InvalidValueException("the negative " + what + " " + value);
+            throw new InvalidValueException(what + " must not be negative, but was " + value);
         }
         return value;
     }

@@ -31,14 +31,14 @@ abstract sealed class RecordTally permits RecordBuffer {
             throw misplaced(delta);
         }
         if (timestamp < BatchHeader.NO_TIMESTAMP) {
-            throw new InvalidValueException("the negative timestamp " + timestamp);
+            throw new InvalidValueException("timestamp must be at least -1, but was " + timestamp);
         }
         if (count() == 0) {
             control = asControl;
             baseTimestamp = base;
             allowsShort = !control && maxDelta >>> SHORT_BITS != 0;
         } else if (control != asControl) {
-            throw new IllegalStateException("control records and others do not share a batch");
+            throw new IllegalStateException("a batch must not mix control records and data records");
         }
         maxTimestamp = Math.max(maxTimestamp, timestamp);
         offsetsLeftOut += (int) (delta - nextDelta());
@@ -46,8 +46,7 @@ abstract sealed class RecordTally permits RecordBuffer {
     }
 
     private InvalidValueException misplaced(long delta) {
-        return new InvalidValueException("an offset " + delta + " after the base offset, where " + nextDelta() + " to "
-                + Integer.MAX_VALUE + " can follow");
+        return new InvalidValueException("offset delta must be from " + nextDelta() + " to " + Integer.MAX_VALUE + ", but was " + delta);
     }
 
     /** How many records there are. */

@@ -25,7 +25,7 @@ public record TaggedField(int tag, ByteBuffer data) {
      */
     public static TaggedField of(int tag, byte... data) {
         if (tag < 0) {
-            throw new IllegalArgumentException("a tag is 0 or above, not " + tag);
+            throw new IllegalArgumentException("tag must not be negative, but was " + tag);
         }
         return new TaggedField(tag, ByteBuffer.wrap(data.clone()));
     }

@@ -246,7 +246,7 @@ class CodecRegistryTest {
         StubCodec<One> codec = StubCodec.request(One.class, "OneRequest", apiKey);
 
         assertEquals(
-                apiKey + " is not an int16, as API keys are",
+                "apiKey must be an int16, but was " + apiKey,
                 assertThrows(IllegalArgumentException.class, () -> CodecRegistry.of(codec))
                         .getMessage());
     }

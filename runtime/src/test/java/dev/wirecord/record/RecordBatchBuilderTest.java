@@ -194,11 +194,11 @@ class RecordBatchBuilderTest {
 
     @Test
     void timesThatNoRecordHas() {
-        assertRefused("the negative timestamp -2", () -> builder.append(-2, null, VALUE));
-        assertRefused("the negative append time -1", () -> builder.logAppendTime(-1));
-        assertRefused("the negative delete horizon -1", () -> builder.deleteHorizon(-1));
-        assertRefused("the negative base offset -1", () -> builder.baseOffset(-1));
-        assertRefused("the negative last offset -1", () -> builder.lastOffset(-1));
+        assertRefused("timestamp must be at least -1, but was -2", () -> builder.append(-2, null, VALUE));
+        assertRefused("append time must not be negative, but was -1", () -> builder.logAppendTime(-1));
+        assertRefused("delete horizon must not be negative, but was -1", () -> builder.deleteHorizon(-1));
+        assertRefused("base offset must not be negative, but was -1", () -> builder.baseOffset(-1));
+        assertRefused("last offset must not be negative, but was -1", () -> builder.lastOffset(-1));
     }
 
     @Test

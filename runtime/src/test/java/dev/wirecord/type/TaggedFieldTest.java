@@ -69,7 +69,7 @@ class TaggedFieldTest {
     @Test
     void hasNoNegativeTag() {
         assertEquals(
-                "a tag is 0 or above, not -1",
+                "tag must not be negative, but was -1",
                 assertThrows(IllegalArgumentException.class, () -> TaggedField.of(-1))
                         .getMessage());
     }

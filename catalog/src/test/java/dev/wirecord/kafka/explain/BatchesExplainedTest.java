@@ -272,11 +272,11 @@ class BatchesExplainedTest {
         assertEquals(2, batches.size());
         assertEquals("partial RecordBatch", batches.get(1).type());
         assertEquals(
-                "the beginning of a batch that is cut off: " + (second - 1) + " of " + second + " bytes",
+                "truncated batch: " + (second - 1) + " of " + second + " bytes",
                 batches.get(1).note());
         assertEquals(List.of(), tree.failures());
         assertEquals(
-                "the beginning of a batch that is cut off: 11 bytes",
+                "truncated batch: 11 bytes",
                 KafkaRecords.recordsField(fetched(ByteBuffer.wrap(bytes, 0, 11)))
                         .children()
                         .get(0)

@@ -30,7 +30,7 @@ class ErrorCommandTest {
     @Test
     void negativeCodesAreNoOptions() {
         assertEquals("""
-            -1 UNKNOWN_SERVER_ERROR: The broker failed in a way that has no code of its own; its log says more.
+            -1 UNKNOWN_SERVER_ERROR: The broker failed unexpectedly; see its log for details.
             Not retriable, UnknownServerException in Java.
             """, Run.of("error", "-1").expect(0).out());
     }

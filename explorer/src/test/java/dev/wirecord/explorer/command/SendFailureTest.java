@@ -46,7 +46,7 @@ class SendFailureTest {
         try (ServerSocket silent = new ServerSocket(0, 1, LOOPBACK)) {
             String address = "127.0.0.1:" + silent.getLocalPort();
             assertFails(
-                    "There is no connection to " + address
+                    "Timed out connecting to " + address
                             + " after 0.2 s. Check the port, or wait longer with --timeout SECONDS.",
                     Run.of("send", address, "Metadata", "--timeout", "0.2"));
         }
@@ -57,7 +57,7 @@ class SendFailureTest {
         try (KafkaServer server = KafkaServer.start()) {
             server.on(HeartbeatRequest.class).answerLater(request -> new CompletableFuture<>());
             assertFails(
-                    server.address() + " did not answer Heartbeat within 2 s. --timeout SECONDS waits longer.",
+                    server.address() + " did not respond to Heartbeat within 2 s. --timeout SECONDS waits longer.",
                     Run.of("send", server.address(), "Heartbeat", "--timeout", "2"));
         }
     }
@@ -68,7 +68,7 @@ class SendFailureTest {
             String address = "127.0.0.1:" + web.getLocalPort();
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> refuseAsWebServersDo(web));
             assertFails(
-                    "The connection to " + address + " was lost: the port speaks HTTP, not Kafka's protocol",
+                    "The connection to " + address + " was lost: the port uses HTTP, not the Kafka protocol",
                     Run.of("send", address, "Metadata"));
             served.join();
         }
@@ -121,7 +121,7 @@ class SendFailureTest {
         assertTrue(Run.of("send", "localhost", "Metadata")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: \"localhost\" is not an address. Write it as in \"localhost:9092\".\n"));
+                .startsWith("wirecord: address must be host:port, such as \"localhost:9092\", but was \"localhost\"\n"));
         assertTrue(Run.of("send", "localhost:9092", "Metadata", "--timeout", "0")
                 .expect(2)
                 .err()

@@ -74,7 +74,7 @@ class SendSecurelyTest {
             assertFails("Add --tls.", heartbeat(server));
         }
         try (KafkaServer server = start(KafkaServer.builder())) {
-            assertFails("(does the port speak TLS?). If it does not, leave out --tls.", heartbeat(server, "--tls"));
+            assertFails("(does the listener use TLS?). If it does not, leave out --tls.", heartbeat(server, "--tls"));
         }
     }
 

@@ -34,7 +34,7 @@ public final class Apis {
                 request,
                 (asked, caller) -> handler.apply(request.cast(asked), caller).thenApply(response -> response));
         if (former != null) {
-            throw new IllegalStateException("Two behaviours answer " + request.getSimpleName() + ".");
+            throw new IllegalStateException("A handler for " + request.getSimpleName() + " is already registered.");
         }
         return this;
     }

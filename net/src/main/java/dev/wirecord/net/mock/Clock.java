@@ -40,7 +40,7 @@ public final class Clock implements AutoCloseable {
     /** Adds to the time. */
     public void advance(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("Time does not run backwards, by " + duration + ".");
+            throw new IllegalArgumentException("duration must not be negative, but was " + duration);
         }
         added += duration.toMillis();
         listeners.forEach(Runnable::run);

@@ -116,13 +116,13 @@ public final class Rule<Q, R> {
      * @param call the number of the call, from 1
      */
     public Rule<Q, R> onCall(int call) {
-        requirePositive(call);
+        requirePositive(call, "call");
         return select(() -> selection.onCall(call));
     }
 
     /** Applies to that many calls, beginning with the first, or with the one that {@link #onCall} names. */
     public Rule<Q, R> times(int newTimes) {
-        requirePositive(newTimes);
+        requirePositive(newTimes, "times");
         return select(() -> selection.times(newTimes));
     }
 
@@ -233,7 +233,7 @@ public final class Rule<Q, R> {
     private Rule<Q, R> act(Function<Supplier<RequestContext>, Action<Q, R>> newAction) {
         synchronized (rules) {
             if (action != null) {
-                throw new IllegalStateException("The rule does something already: " + this);
+                throw new IllegalStateException("The rule already has an action: " + this);
             }
             action = newAction;
             return activate();
@@ -282,13 +282,13 @@ public final class Rule<Q, R> {
     private void requireNew() {
         if (isActive) {
             throw new IllegalStateException(
-                    "The rule is in force already: say which requests it is for before what it does.");
+                    "The rule is already active: select its requests before setting its action.");
         }
     }
 
-    private static void requirePositive(int count) {
+    private static void requirePositive(int count, String parameter) {
         if (count < 1) {
-            throw new IllegalArgumentException("Calls are counted from 1, and this is " + count + ".");
+            throw new IllegalArgumentException(parameter + " must be at least 1, but was " + count);
         }
     }
 

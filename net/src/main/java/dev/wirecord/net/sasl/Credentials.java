@@ -15,16 +15,16 @@ final class Credentials {
     static void requireAscii(String user) {
         if (!user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new IllegalArgumentException(
-                    "The user name is not printable ASCII, to which Kafka limits it for SCRAM.");
+                    "user name must be printable ASCII, as Kafka requires for SCRAM");
         }
     }
 
     private static void requireText(String what, String text) {
         if (text.isEmpty()) {
-            throw new IllegalArgumentException("The " + what + " is empty.");
+            throw new IllegalArgumentException(what + " must not be empty");
         }
         if (text.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("The " + what + " has a NUL character, which SASL does not allow.");
+            throw new IllegalArgumentException(what + " must not contain a NUL character, which SASL does not allow");
         }
     }
 }

@@ -51,11 +51,11 @@ final class KafkaScramClient extends ClientMechanism {
             complete();
             return null;
         } catch (ScramInvalidServerSignatureException e) {
-            throw new AuthenticationException("The broker does not prove that it knows the password.", e);
+            throw new AuthenticationException("The broker's SCRAM server signature is invalid.", e);
         } catch (ScramServerErrorException e) {
-            throw new AuthenticationException("The broker refuses the login: " + e.getServerError(), e);
+            throw new AuthenticationException("The broker rejected the authentication: " + e.getServerError(), e);
         } catch (ScramException | IllegalArgumentException e) {
-            throw new SaslException("The broker's answer is not " + mechanism.getName() + ": " + e.getMessage(), e);
+            throw new SaslException("The broker's response is not a valid " + mechanism.getName() + " message: " + e.getMessage(), e);
         }
     }
 
@@ -63,13 +63,12 @@ final class KafkaScramClient extends ClientMechanism {
     private ScramClient start(String challenge) throws ScramException, SaslException {
         // Where assertions are on, the library would end in an AssertionError.
         if (challenge.split(",", -1).length < CHALLENGE_PARTS) {
-            throw new ScramParseException("a nonce, a salt and the iterations are expected");
+            throw new ScramParseException("expected a nonce, a salt and an iteration count");
         }
         ServerFirstMessage first = ServerFirstMessage.parseFrom(challenge, nonce);
         int iterations = first.getIterationCount();
         if (iterations < SaltedPassword.LEAST_ITERATIONS || iterations > SaltedPassword.MOST_ITERATIONS) {
-            throw new SaslException("The broker asks for " + iterations + " iterations of " + mechanism.getName()
-                    + "; Kafka has " + SaltedPassword.LEAST_ITERATIONS + " to " + SaltedPassword.MOST_ITERATIONS + ".");
+            throw new SaslException("The broker's " + mechanism.getName() + " iteration count must be from " + SaltedPassword.LEAST_ITERATIONS + " to " + SaltedPassword.MOST_ITERATIONS + ", but was " + iterations + ".");
         }
         byte[] salt = Base64.getDecoder().decode(first.getSalt());
         ScramClient client = ScramClient.builder()

@@ -74,7 +74,7 @@ final class OAuthBearerClient extends ClientMechanism implements DeferredSaslFai
     @Override
     public void throwIfRejected() throws AuthenticationException {
         if (rejection != null) {
-            throw new AuthenticationException("The broker refuses the token: " + rejection);
+            throw new AuthenticationException("The broker rejected the token: " + rejection);
         }
     }
 
@@ -83,11 +83,11 @@ final class OAuthBearerClient extends ClientMechanism implements DeferredSaslFai
         try {
             value = token.get();
         } catch (RuntimeException e) {
-            throw new SaslException("There is no token to log in with: " + e.getMessage(), e);
+            throw new SaslException("The token supplier failed: " + e.getMessage(), e);
         }
         if (value == null || !TOKEN.matcher(value).matches()) {
             throw new SaslException(
-                    "There is no token to log in with: what the supplier returns is not a bearer token.");
+                    "The token supplier returned an invalid bearer token.");
         }
         return value;
     }
@@ -96,7 +96,7 @@ final class OAuthBearerClient extends ClientMechanism implements DeferredSaslFai
     private static String reason(String json) {
         String reason =
                 REASON.matcher(json).results().map(OAuthBearerClient::describe).collect(Collectors.joining(", "));
-        return reason.isEmpty() ? "it does not say why." : reason + ".";
+        return reason.isEmpty() ? "no reason was given." : reason + ".";
     }
 
     private static String describe(MatchResult field) {

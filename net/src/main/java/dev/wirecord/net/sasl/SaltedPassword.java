@@ -23,7 +23,7 @@ final class SaltedPassword {
                     .generateSecret(new PBEKeySpec(password.toCharArray(), salt, iterations, bits))
                     .getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new SaslException("This JVM has no " + mechanism.getName() + ".", e);
+            throw new SaslException("This JVM does not support " + mechanism.getName() + ".", e);
         }
     }
 }

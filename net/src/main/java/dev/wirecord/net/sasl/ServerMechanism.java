@@ -34,12 +34,12 @@ abstract class ServerMechanism extends Mechanism implements SaslServer {
     /** Rejects impersonation, as brokers do. */
     static void requireOwnIdentity(String authorizationId, String user) throws SaslException {
         if (!authorizationId.isEmpty() && !authorizationId.equals(user)) {
-            throw new AuthenticationException("The authorization id is not the user name.");
+            throw new AuthenticationException("The authorization id must equal the user name.");
         }
     }
 
     /** Creates the one error for an unknown user and a wrong password, so that clients cannot enumerate users. */
     static SaslException invalidCredentials() {
-        return new AuthenticationException("The user name or the password is wrong.");
+        return new AuthenticationException("Invalid user name or password.");
     }
 }

@@ -51,7 +51,7 @@ class KafkaScramClientTest {
         say(client, challenge("16384"));
         SaslException refusal = assertThrows(
                 AuthenticationException.class, () -> say(client, "v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
-        assertEquals("The broker does not prove that it knows the password.", refusal.getMessage());
+        assertEquals("The broker's SCRAM server signature is invalid.", refusal.getMessage());
     }
 
     @Test
@@ -59,7 +59,7 @@ class KafkaScramClientTest {
         SaslClient client = greeted();
         say(client, challenge("4096"));
         SaslException refusal = assertThrows(AuthenticationException.class, () -> say(client, "e=invalid-proof"));
-        assertEquals("The broker refuses the login: invalid-proof", refusal.getMessage());
+        assertEquals("The broker rejected the authentication: invalid-proof", refusal.getMessage());
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class KafkaScramClientTest {
         SaslClient client = greeted();
         SaslException refusal = assertThrows(SaslException.class, () -> say(client, challenge(iterations)));
         assertEquals(
-                "The broker asks for " + iterations + " iterations of SCRAM-SHA-256; Kafka has 4096 to 16384.",
+                "The broker's SCRAM-SHA-256 iteration count must be from 4096 to 16384, but was " + iterations + ".",
                 refusal.getMessage());
     }
 
@@ -77,7 +77,7 @@ class KafkaScramClientTest {
     void iterationsThatAreNoNumberAreRefused(String iterations) throws Exception {
         SaslClient client = greeted();
         SaslException refusal = assertThrows(SaslException.class, () -> say(client, challenge(iterations)));
-        assertTrue(refusal.toString().contains("The broker's answer is not SCRAM-SHA-256: "), refusal.toString());
+        assertTrue(refusal.toString().contains("The broker's response is not a valid SCRAM-SHA-256 message: "), refusal.toString());
     }
 
     private static SaslClient greeted() throws SaslException {

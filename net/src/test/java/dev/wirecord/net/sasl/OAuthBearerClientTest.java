@@ -59,7 +59,7 @@ class OAuthBearerClientTest {
                 SaslAuthenticationException.class, () -> Logins.run(first, new OAuthBearerSaslServer(new Broker())));
         assertTrue(failure.toString().contains("invalid_token"), failure.toString());
         SaslException refusal = assertThrows(AuthenticationException.class, () -> first.evaluateChallenge(new byte[0]));
-        assertEquals("The broker refuses the token: status invalid_token, scope kafka.", refusal.getMessage());
+        assertEquals("The broker rejected the token: status invalid_token, scope kafka.", refusal.getMessage());
         assertFalse(first.isComplete());
 
         SaslClient second = login.newClient("localhost");
@@ -76,7 +76,7 @@ class OAuthBearerClientTest {
         assertArrayEquals(new byte[] {1}, client.evaluateChallenge("no".getBytes(UTF_8)));
         SaslException refusal =
                 assertThrows(AuthenticationException.class, () -> client.evaluateChallenge(new byte[0]));
-        assertEquals("The broker refuses the token: it does not say why.", refusal.getMessage());
+        assertEquals("The broker rejected the token: no reason was given.", refusal.getMessage());
     }
 
     @ParameterizedTest
@@ -85,7 +85,7 @@ class OAuthBearerClientTest {
         SaslClient client = SaslLogin.oauthBearer(() -> token).newClient("localhost");
         SaslException refusal = assertThrows(SaslException.class, () -> client.evaluateChallenge(new byte[0]));
         assertEquals(
-                "There is no token to log in with: what the supplier returns is not a bearer token.",
+                "The token supplier returned an invalid bearer token.",
                 refusal.getMessage());
     }
 
@@ -97,7 +97,7 @@ class OAuthBearerClientTest {
                 })
                 .newClient("localhost");
         SaslException refusal = assertThrows(SaslException.class, () -> client.evaluateChallenge(new byte[0]));
-        assertEquals("There is no token to log in with: the identity provider is gone", refusal.getMessage());
+        assertEquals("The token supplier failed: the identity provider is gone", refusal.getMessage());
         assertSame(cause, refusal.getCause());
     }
 

@@ -26,7 +26,7 @@ class PasswordLoginTest {
     private static final String SCRAM_256 = "SCRAM-SHA-256";
     private static final String SCRAM_512 = "SCRAM-SHA-512";
 
-    private static final String REFUSAL = "The user name or the password is wrong.";
+    private static final String REFUSAL = "Invalid user name or password.";
 
     /** The last password is one that SASLprep would change: a superscript, an ellipsis, an accent by itself. */
     private static final Map<String, String> USERS = Map.of(

@@ -64,7 +64,7 @@ class SaslUsersTest {
             {"PLAIN", "bob\0alice\0secret"}, {SCRAM, "n,a=bob,n=alice,r=abc"}, {SCRAM, "n,a=bob,n=mallory,r=abc"}
         }) {
             SaslException refusal = assertThrows(SaslException.class, () -> answer(login[0], login[1]));
-            assertEquals("The authorization id is not the user name.", refusal.getMessage());
+            assertEquals("The authorization id must equal the user name.", refusal.getMessage());
         }
     }
 
@@ -118,10 +118,10 @@ class SaslUsersTest {
 
     @Test
     void namesAndPasswordsAreChecked() {
-        assertEquals("The user name is empty.", refusal("", "secret"));
-        assertEquals("The password is empty.", refusal("alice", ""));
-        assertEquals("The user name has a NUL character, which SASL does not allow.", refusal("al\0ice", "secret"));
-        assertEquals("The password has a NUL character, which SASL does not allow.", refusal("alice", "sec\0ret"));
+        assertEquals("user name must not be empty", refusal("", "secret"));
+        assertEquals("password must not be empty", refusal("alice", ""));
+        assertEquals("user name must not contain a NUL character, which SASL does not allow", refusal("al\0ice", "secret"));
+        assertEquals("password must not contain a NUL character, which SASL does not allow", refusal("alice", "sec\0ret"));
     }
 
     private static @Nullable String refusal(String user, String password) {

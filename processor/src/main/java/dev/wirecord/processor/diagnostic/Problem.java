@@ -15,7 +15,7 @@ import javax.tools.Diagnostic.Kind;
 public enum Problem implements ProblemType {
     NOT_A_RECORD("%s is %s, and a %s must be a record. Declare it `record %1$s(...)`."),
     RECORD_OUT_OF_REACH("%s is %s, and generated code cannot use it. %s."),
-    TOO_MANY_FIELDS("A record has room for %s fields, where a long or double counts as two, and %s has %s. "
+    TOO_MANY_FIELDS("A record can have at most %s fields, where a long or double counts as two, and %s has %s. "
             + "Move unreleased fields into another record; moving released fields can change the wire format."),
     GENERATED_NAME_TAKEN("There is a class %s already, and the processor generates one for %s. Rename one of the two."),
     PROVIDER_UNLISTED(
@@ -99,9 +99,9 @@ public enum Problem implements ProblemType {
                     + "Write \"%s\" only if those versions are unreleased."),
     NULLABLE_UNSAID(
             Kind.WARNING,
-            "%s may be null in versions %s, and its type in this @NullMarked scope says that it never is. Write `%s %1$s`."),
+            "%s may be null in versions %s, but its type is non-null in this @NullMarked scope. Write `%s %1$s`."),
     NULLABLE_IDLE(
-            Kind.NOTE, "%s is never null in any version, and its type says that it may be. Remove `@Nullable`%s."),
+            Kind.NOTE, "%s is never null in any version, but its type is nullable. Remove `@Nullable`%s."),
     DEFAULT_UNREADABLE("\"%s\" is not a default for %s: %s. "
             + "Restore the released default, or for a new field correct or remove `defaultValue`."),
     /** A note, so that existing builds keep passing: such a default works wherever it is not written. */
@@ -116,13 +116,13 @@ public enum Problem implements ProblemType {
     MAP_KEY("%s cannot be a map key: %s. Remove `mapKey`."),
     TAGGED_FIELDS_TWICE("%s has two components of type TaggedFields, and a struct has one tag section. Remove one."),
     TAGGED_FIELDS_ANNOTATED(
-            "%s keeps what no field knows, and @KafkaField says nothing about that. Remove @KafkaField."),
+            "%s holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField."),
     STRAY_FIELD("@KafkaField works only on components of records, and %s is a %s. Move it to a component."),
 
-    SCHEMA_FOLDER_UNNAMED("No folder of schemas is named. Pass the processor option `-Awirecord.schemas=<folder>`."),
-    SCHEMA_FOLDER_MISSING("The folder %s does not exist, and schemas are read from it. Create it, or name another."),
+    SCHEMA_FOLDER_UNNAMED("No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
+    SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or name another."),
     SCHEMA_RESOURCE_MISSING("%s is not on the class path. Add what contains it, or name another resource."),
-    SCHEMA_FILE_NAME("The file has the ending of a text, and schemas are read from .json files. Rename or remove it."),
+    SCHEMA_FILE_NAME("The file has a text file extension, but schemas are read from .json files. Rename or remove it."),
     SCHEMA_UNREADABLE("The schema cannot be read: %s. Correct the file."),
     SCHEMA_ATTRIBUTE("The attribute \"%s\" is not one that Wirecord knows. "
             + "Correct its name or upgrade Wirecord. Remove it only if it does not affect the wire format."),
@@ -135,10 +135,10 @@ public enum Problem implements ProblemType {
     SCHEMA_KEY_MISSING(
             Kind.NOTE,
             "A message of type %s without an API key cannot be sent or looked up, and is read as data. Write `apiKey` if it has one."),
-    SCHEMA_CHOICE_IDLE("No file in the folders is named \"%s\". Correct the name, or remove it."),
+    SCHEMA_CHOICE_IDLE("No file in the schema directories is named \"%s\". Correct the name, or remove it."),
     SCHEMA_NAME_TAKEN(
             "The name %s is already used by %s. Rename one of the messages, leave out one of the files, or let those of"
-                    + " later folders replace others: @KafkaSchemas(replace = true)."),
+                    + " later directories replace others: @KafkaSchemas(replace = true)."),
     SCHEMA_KEY_TAKEN(
             "API key %s is already used by the %s %s of package %s, and one module has one codec for it. Leave one of the files"
                     + " out with @KafkaSchemas(exclude = ...), or put the packages into two modules and let a registry choose:"

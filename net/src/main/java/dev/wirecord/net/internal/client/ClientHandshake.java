@@ -81,7 +81,7 @@ public final class ClientHandshake {
             response = fetchVersions(Math.min(theirs, newest));
         }
         if (response.errorCode() != KafkaError.NONE.code()) {
-            throw new IOException(broker + " does not say which versions it has: " + describe(response.errorCode()));
+            throw new IOException("The ApiVersions request to " + broker + " failed: " + describe(response.errorCode()));
         }
         return ranges(response);
     }
@@ -115,8 +115,7 @@ public final class ClientHandshake {
         SaslClient client = sasl.newClient(broker.host());
         if (client == null) {
             // Sasl.createSaslClient returns null for an unknown mechanism.
-            throw new SaslException("There is no client to log in at " + broker
-                    + " with: no security provider of this JVM has the mechanism, or not with these properties.");
+            throw new SaslException("Cannot create a SASL client for " + broker + ": no security provider of this JVM supports the mechanism with these properties.");
         }
         try {
             return authenticate(client, brokerVersions);
@@ -135,7 +134,7 @@ public final class ClientHandshake {
         try {
             client.dispose();
         } catch (SaslException e) {
-            LOG.log(Level.DEBUG, "cannot dispose of the SASL client", e);
+            LOG.log(Level.DEBUG, "Failed to dispose of the SASL client", e);
         }
     }
 
@@ -153,7 +152,7 @@ public final class ClientHandshake {
             token = client.isComplete() ? null : client.evaluateChallenge(bytes(response.authBytes()));
         }
         if (!client.isComplete()) {
-            throw new SaslException("The login at " + broker + " ended before " + client.getMechanismName() + " did.");
+            throw new SaslException(broker + " ended the authentication before the " + client.getMechanismName() + " exchange was complete.");
         }
         return session;
     }
@@ -164,9 +163,9 @@ public final class ClientHandshake {
         if (response.errorCode() != KafkaError.NONE.code()) {
             String offer = response.mechanisms().isEmpty()
                     ? ""
-                    : " It offers " + String.join(", ", response.mechanisms()) + ".";
+                    : " Enabled mechanisms: " + String.join(", ", response.mechanisms()) + ".";
             throw new AuthenticationException(
-                    broker + " refuses a login with " + mechanism + ": " + describe(response.errorCode()) + offer);
+                    broker + " rejected the SASL mechanism " + mechanism + ": " + describe(response.errorCode()) + offer);
         }
     }
 
@@ -179,7 +178,7 @@ public final class ClientHandshake {
                 version));
         if (response.errorCode() != KafkaError.NONE.code()) {
             String message = response.errorMessage();
-            throw new AuthenticationException(broker + " refuses the login: "
+            throw new AuthenticationException("Authentication with " + broker + " failed: "
                     + (message == null || message.isEmpty() ? describe(response.errorCode()) : message));
         }
         return response;

@@ -271,7 +271,7 @@ public final class InFlightRequests {
                     - oldest.map(call -> clock.at(System.nanoTime()) - call.timeoutStart())
                             .orElse(0L);
             if (left <= 0) {
-                end(new SocketTimeoutException(broker + " did not answer "
+                end(new SocketTimeoutException(broker + " did not respond to "
                         + oldest.orElseThrow().request() + " within " + Deadline.seconds(timeout) + "."));
             }
         }
@@ -302,7 +302,7 @@ public final class InFlightRequests {
 
     /** Closes the connection and joins its threads, with a timeout because they run user callbacks. */
     public void close() {
-        end(new IOException("The connection to " + broker + " was closed by this side."));
+        end(new IOException("The connection to " + broker + " was closed by the client."));
         try {
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {

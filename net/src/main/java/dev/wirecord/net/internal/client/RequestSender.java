@@ -73,7 +73,7 @@ public final class RequestSender {
                 .flip();
         int size = frame.getInt(SIZE_AT);
         if (size != frame.remaining() - Integer.BYTES) {
-            throw new MalformedMessageException("a frame that says it has " + size + " bytes", 0, frame.remaining());
+            throw new MalformedMessageException("a frame with the size prefix " + size, 0, frame.remaining());
         }
         frame.putInt(REQUEST_CORRELATION_AT, inFlight.nextCorrelationId());
         String name = registry.api(id.apiKey()).map(Api::name).orElse("API key " + id.apiKey());

@@ -34,7 +34,7 @@ final class RecordingListener implements Consumer<Exchange>, Closeable {
             writer.write(exchange);
         } catch (IOException e) {
             if (!isClosed) {
-                LOG.log(Level.WARNING, "the recording " + file + " ends here, as it cannot be written", e);
+                LOG.log(Level.WARNING, "Failed to write to " + file + "; recording has stopped", e);
                 close();
             }
         }

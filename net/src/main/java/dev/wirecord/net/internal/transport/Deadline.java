@@ -56,7 +56,7 @@ public record Deadline(Duration limit, long end) {
 
     /** Creates the exception for a missed deadline. */
     public SocketTimeoutException isOver(Endpoint broker) {
-        return new SocketTimeoutException("There is no connection to " + broker + " after " + seconds(limit) + ".");
+        return new SocketTimeoutException("Timed out connecting to " + broker + " after " + seconds(limit) + ".");
     }
 
     /** Formats a duration of any length, as in {@code 0.3 s}. */

@@ -71,7 +71,7 @@ public final class Dialer {
                     .map(address -> new InetSocketAddress(address, broker.port()))
                     .toList();
         } catch (ExecutionException e) {
-            throw new IOException("The host of " + broker + " is not known.", e.getCause());
+            throw new IOException("Cannot resolve the host name of " + broker + ".", e.getCause());
         }
     }
 
@@ -179,7 +179,7 @@ public final class Dialer {
     private SSLException tlsFailure(IOException cause) {
         // A plaintext port closes the connection, or sends bytes that are no TLS record.
         boolean mayBePlaintext = cause.getCause() instanceof EOFException || !(cause instanceof SSLHandshakeException);
-        String hint = mayBePlaintext ? " (does the port speak TLS?)" : "";
+        String hint = mayBePlaintext ? " (does the listener use TLS?)" : "";
         return new SSLException("TLS handshake with " + broker + " failed: " + cause.getMessage() + hint, cause);
     }
 }

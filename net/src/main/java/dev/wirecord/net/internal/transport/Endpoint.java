@@ -26,7 +26,7 @@ public record Endpoint(String host, int port) {
         List<Endpoint> all = parseAll(text);
         if (all.size() > 1) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is more than one address. Write that of a single broker.");
+                    "address must be the host:port of a single broker, but was \"" + text + "\"");
         }
         return all.get(0);
     }
@@ -74,7 +74,7 @@ public record Endpoint(String host, int port) {
     }
 
     private static IllegalArgumentException invalid(String text) {
-        return new IllegalArgumentException("\"" + text + "\" is not an address. Write it as in \"localhost:9092\".");
+        return new IllegalArgumentException("address must be host:port, such as \"localhost:9092\", but was \"" + text + "\"");
     }
 
     /** Returns {@code host:port}, with an IPv6 address in brackets. */

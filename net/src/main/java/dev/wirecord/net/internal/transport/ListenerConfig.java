@@ -55,7 +55,7 @@ public record ListenerConfig(
                 limits,
                 new Semaphore(limits.maxConnections()));
         if (requiresClientCertificates && tls == null) {
-            throw new IllegalStateException("Clients show certificates only with TLS: set tls(context), too.");
+            throw new IllegalStateException("requireClientCertificates needs TLS: also call tls(context)");
         }
     }
 

@@ -25,20 +25,20 @@ public final class ProtocolDetector {
     /** Rejects the size prefix of a first response if it is the start of HTTP or TLS. */
     static void checkFirstResponse(int size) throws IOException {
         if (size == HTTP) {
-            throw new ProtocolException("the port speaks HTTP, not Kafka's protocol");
+            throw new ProtocolException("the port uses HTTP, not the Kafka protocol");
         }
         if (size >>> Short.SIZE == TLS_ALERT) {
-            throw new SSLException("the port speaks TLS, and this connection does not");
+            throw new SSLException("the listener uses TLS, but this connection is plaintext");
         }
     }
 
     /** Rejects the size prefix of a first request if it is the start of HTTP or TLS. */
     static void checkFirstRequest(int size) throws IOException {
         if (HTTP_REQUESTS.contains(size)) {
-            throw new ProtocolException("it speaks HTTP, not Kafka's protocol");
+            throw new ProtocolException("the client uses HTTP, not the Kafka protocol");
         }
         if (size >>> Short.SIZE == TLS_HANDSHAKE) {
-            throw new SSLException("it speaks TLS, and this port does not");
+            throw new SSLException("the client uses TLS, but this listener is plaintext");
         }
     }
 

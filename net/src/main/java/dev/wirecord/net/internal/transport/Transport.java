@@ -154,7 +154,7 @@ public final class Transport {
                 // These requests come too late.
             }
         } catch (IOException e) {
-            LOG.log(Level.TRACE, "The peer did not close its side in order", e);
+            LOG.log(Level.TRACE, "The peer did not close the connection gracefully", e);
         } finally {
             close();
         }

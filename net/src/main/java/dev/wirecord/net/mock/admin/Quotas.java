@@ -88,14 +88,14 @@ public final class Quotas implements Behaviour {
             if (!USERS.contains(component.entityType())
                     && !component.entityType().equals(ADDRESS)) {
                 throw new Refusal(
-                        KafkaError.UNSUPPORTED_VERSION, "There are no quotas for " + component.entityType() + ".");
+                        KafkaError.UNSUPPORTED_VERSION, "unsupported quota entity type " + component.entityType());
             }
             if (!types.add(component.entityType())) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, component.entityType() + " is asked for twice.");
+                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate entity type in the filter: " + component.entityType());
             }
         }
         if (types.contains(ADDRESS) && types.size() > 1) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "Quotas of addresses are not for users or clients.");
+            throw new Refusal(KafkaError.INVALID_REQUEST, "the entity type ip cannot be combined with user or client-id");
         }
     }
 
@@ -192,7 +192,7 @@ public final class Quotas implements Behaviour {
         Set<String> changed = new HashSet<>();
         for (AlterClientQuotasRequest.OpData change : entry.ops()) {
             if (!changed.add(change.key())) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, change.key() + " is changed twice.");
+                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate quota key " + change.key());
             }
             if (change.remove()) {
                 values.remove(change.key());
@@ -215,24 +215,24 @@ public final class Quotas implements Behaviour {
         if (isNamed && entity.keySet().equals(Set.of(ADDRESS))) {
             for (Optional<String> machine : entity.values()) {
                 if (machine.isPresent() && !MACHINE.matcher(machine.get()).matches()) {
-                    throw new Refusal(KafkaError.INVALID_REQUEST, "There is no address \"" + machine.get() + "\".");
+                    throw new Refusal(KafkaError.INVALID_REQUEST, "ip must be an IP address or host name, but was \"" + machine.get() + "\"");
                 }
             }
             return OF_ADDRESSES;
         }
-        throw new Refusal(KafkaError.INVALID_REQUEST, "There are no quotas for " + entity.keySet() + ".");
+        throw new Refusal(KafkaError.INVALID_REQUEST, "unsupported quota entity types " + entity.keySet());
     }
 
     private static double checked(AlterClientQuotasRequest.OpData change, @Nullable Double greatest) {
         if (greatest == null) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "There is no quota \"" + change.key() + "\" for this.");
+            throw new Refusal(KafkaError.INVALID_REQUEST, "unknown quota key \"" + change.key() + "\" for this entity type");
         }
         double value = change.value();
         boolean isWhole = !greatest.isInfinite();
         if (!(value > 0 && value <= greatest) || (isWhole && value != Math.rint(value))) {
             throw new Refusal(
                     KafkaError.INVALID_REQUEST,
-                    change.key() + " is a" + (isWhole ? " whole" : "") + " number above 0, not " + value + ".");
+                    change.key() + " must be a positive " + (isWhole ? "integer of at most " + greatest.longValue() : "number") + ", but was " + value);
         }
         return value;
     }

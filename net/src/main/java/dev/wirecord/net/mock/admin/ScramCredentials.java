@@ -76,8 +76,8 @@ public final class ScramCredentials implements Behaviour {
                 .errorCode(error.code())
                 .errorMessage(
                         switch (error) {
-                            case DUPLICATE_RESOURCE -> "The user is asked for twice.";
-                            case RESOURCE_NOT_FOUND -> "There is no such user.";
+                            case DUPLICATE_RESOURCE -> "duplicate user in the request";
+                            case RESOURCE_NOT_FOUND -> "the user has no SCRAM credentials";
                             default -> null;
                         })
                 .credentialInfos(credentials.entrySet().stream()

@@ -32,7 +32,7 @@ public final class Security implements Behaviour {
 
     private static <Q extends KafkaRequest<R>, R> void refuse(Apis apis, Class<Q> request, KafkaError error) {
         apis.<Q, R>answer(request, (asked, caller) -> {
-            throw new Refusal(error, "Nobody needs rights or tokens here.");
+            throw new Refusal(error, "the mock supports neither ACLs nor delegation tokens");
         });
     }
 

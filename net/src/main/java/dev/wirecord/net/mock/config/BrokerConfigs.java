@@ -88,7 +88,7 @@ public final class BrokerConfigs implements Configured {
     public Map<String, String> values(String name, Caller caller) {
         if (!name.equals(ALL) && !name.equals(String.valueOf(caller.broker()))) {
             throw new Refusal(
-                    KafkaError.INVALID_REQUEST, "This is broker " + caller.broker() + ", and not \"" + name + "\".");
+                    KafkaError.INVALID_REQUEST, "broker id must be that of the receiving broker, " + caller.broker() + ", but was \"" + name + "\"");
         }
         return changed.getOrDefault(name, Map.of());
     }
@@ -119,8 +119,8 @@ public final class BrokerConfigs implements Configured {
                 KafkaError.INVALID_REQUEST,
                 "The mock cannot change " + name
                         + (isForTopics
-                                ? " for one broker, only for all of them."
-                                : ofGroups == null ? "." : ". Set " + ofGroups.name() + " of the group."));
+                                ? " per broker, only as a cluster-wide default."
+                                : ofGroups == null ? "." : ". Set the group config " + ofGroups.name() + " instead."));
     }
 
     @Override

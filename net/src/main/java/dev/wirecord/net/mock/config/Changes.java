@@ -26,21 +26,21 @@ final class Changes {
      */
     static Map<String, String> apply(Configured kind, Map<String, String> values, List<AlterableConfig> changes) {
         if (changes.stream().map(AlterableConfig::name).distinct().count() < changes.size()) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "An option is there twice.");
+            throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate config in the request");
         }
         Map<String, String> changed = new HashMap<>(values);
         for (AlterableConfig change : changes) {
             if (change.configOperation() == DELETE) {
                 changed.remove(change.name());
             } else if (change.value() == null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, change.name() + " needs a value.");
+                throw new Refusal(KafkaError.INVALID_REQUEST, change.name() + " must have a value");
             } else if (change.configOperation() == SET) {
                 changed.put(change.name(), change.value());
             } else {
                 Option option = kind.options().find(change.name());
                 // Kafka does not know which options of groups are lists.
                 if (option.type() != OptionType.LIST || kind.type() == ResourceType.GROUP) {
-                    throw new Refusal(KafkaError.INVALID_CONFIG, option.name() + " can only be set as a whole.");
+                    throw new Refusal(KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + option.name());
                 }
                 changed.put(option.name(), alterList(kind.options().value(values, option.name()), change));
             }
@@ -54,7 +54,7 @@ final class Changes {
         switch (change.configOperation()) {
             case APPEND -> elements.addAll(named);
             case SUBTRACT -> elements.removeAll(new LinkedHashSet<>(named));
-            default -> throw new Refusal(KafkaError.INVALID_REQUEST, "There is no such change.");
+            default -> throw new Refusal(KafkaError.INVALID_REQUEST, "unknown config operation " + change.configOperation());
         }
         return String.join(",", elements);
     }

@@ -70,7 +70,7 @@ public final class Configs implements Behaviour {
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         KafkaError.INVALID_REQUEST,
-                        "The mock has no configuration of resources of type " + type + "."));
+                        "the mock does not support configs of resource type " + type));
     }
 
     private DescribeConfigsResponse describe(DescribeConfigsRequest request, Caller caller) {
@@ -173,7 +173,7 @@ public final class Configs implements Behaviour {
         Map<String, String> values = new HashMap<>();
         for (AlterConfigsRequest.AlterableConfig config : resource.configs()) {
             if (config.value() == null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, config.name() + " needs a value.");
+                throw new Refusal(KafkaError.INVALID_REQUEST, config.name() + " must have a value");
             }
             if (values.put(config.name(), config.value()) != null) {
                 throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate config in the request: " + config.name());

@@ -33,7 +33,7 @@ public final class Options {
     public Option find(String name) {
         Option option = byName.get(name);
         if (option == null) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, "There is no option \"" + name + "\" here.");
+            throw new Refusal(KafkaError.INVALID_CONFIG, "unknown config \"" + name + "\"");
         }
         return option;
     }

@@ -64,7 +64,7 @@ public final class StoredConfigs implements Configured {
     @Override
     public Map<String, String> values(String name, Caller caller) {
         if (name.isEmpty()) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "These options need a name.");
+            throw new Refusal(KafkaError.INVALID_REQUEST, "resource name must not be empty");
         }
         return values(name);
     }

@@ -96,7 +96,7 @@ public final class Producing implements Behaviour {
         if (request.acks() == 0 && failed.isPresent()) {
             throw new Refusal(
                     KafkaError.of(failed.get().errorCode()).orElseThrow(),
-                    "A producer that wants no answer learns of an error by a broken connection.");
+                    "a Produce request with acks=0 failed, so the connection is closed");
         }
         boolean needsLeaders = caller.version() >= FIRST_WITH_LEADERS && hasMoved(responses);
         return new ProduceResponseBuilder()
@@ -234,8 +234,7 @@ public final class Producing implements Behaviour {
         if (acks == ALL && inSync < required) {
             throw new Refusal(
                     KafkaError.NOT_ENOUGH_REPLICAS,
-                    inSync + " brokers have the partition, and min.insync.replicas is "
-                            + topic.settings().minInSync() + ".");
+                    "the partition has " + inSync + " in-sync replicas, but min.insync.replicas is " + topic.settings().minInSync());
         }
     }
 
@@ -243,7 +242,7 @@ public final class Producing implements Behaviour {
         if (version < FIRST_WITH_ZSTD && batch.compression() == Compression.ZSTD) {
             throw new Refusal(
                     KafkaError.UNSUPPORTED_COMPRESSION_TYPE,
-                    "Zstandard needs version " + FIRST_WITH_ZSTD + " of Produce.");
+                    "zstd compression requires Produce v" + FIRST_WITH_ZSTD + " or later");
         }
     }
 
@@ -252,7 +251,7 @@ public final class Producing implements Behaviour {
             return;
         }
         if (writer.transactionalId() == null) {
-            throw new Refusal(KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "The request has no transactional id.");
+            throw new Refusal(KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "a transactional batch requires a transactional id in the request");
         }
         boolean adds = writer.caller().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
@@ -261,10 +260,8 @@ public final class Producing implements Behaviour {
             throw new Refusal(
                     VersionedErrors.ofVerification(error, writer.caller().version() >= FIRST_WITH_ABORTABLE),
                     error == KafkaError.PRODUCER_FENCED
-                            ? "Another producer has begun with \"" + writer.transactionalId()
-                                    + "\", or the transaction took too long."
-                            : "The batch does not belong to the open transaction of \"" + writer.transactionalId()
-                                    + "\".");
+                            ? "the producer is fenced: a newer producer uses the transactional id \"" + writer.transactionalId() + "\", or the transaction timed out"
+                            : "the batch is not part of the ongoing transaction of \"" + writer.transactionalId() + "\"");
         }
     }
 

@@ -66,7 +66,7 @@ public final class Groups implements Timer {
     public Refusal missing(String groupId, KafkaError error) {
         return new Refusal(
                 hasForgotten(groupId) ? KafkaError.UNKNOWN_MEMBER_ID : error,
-                "There is no group \"" + groupId + "\" with the client's protocol.");
+                "group \"" + groupId + "\" does not exist or uses another group protocol");
     }
 
     /** The offsets of a group, which it may have without members. */

@@ -25,14 +25,14 @@ public final class BatchCheck {
         Iterator<RecordBatch> batches = records.iterator();
         try {
             if (!batches.hasNext()) {
-                throw invalid("There is no batch.");
+                throw invalid("records must contain a batch");
             }
             RecordBatch batch = batches.next();
             if (batch.magic() != 2) {
-                throw invalid("The batch has magic " + batch.magic() + ", and 2 is needed.");
+                throw invalid("magic must be 2, but was " + batch.magic());
             }
             if (batches.hasNext()) {
-                throw invalid("There is more than one batch for the partition.");
+                throw invalid("records must contain only one batch per partition");
             }
             return batch;
         } catch (CorruptBatchException e) {
@@ -52,11 +52,10 @@ public final class BatchCheck {
         if (batch.sizeInBytes() > settings.maxMessageBytes()) {
             throw new Refusal(
                     KafkaError.MESSAGE_TOO_LARGE,
-                    "The batch has " + batch.sizeInBytes() + " bytes, and max.message.bytes is "
-                            + settings.maxMessageBytes() + ".");
+                    "batch size must be at most max.message.bytes (" + settings.maxMessageBytes() + "), but was " + batch.sizeInBytes());
         }
         if (!batch.isChecksumValid()) {
-            throw new Refusal(KafkaError.CORRUPT_MESSAGE, "The checksum is wrong.");
+            throw new Refusal(KafkaError.CORRUPT_MESSAGE, "the batch is corrupt: CRC mismatch");
         }
         try {
             batch.requireValid();
@@ -72,13 +71,13 @@ public final class BatchCheck {
 
     private static void requireProducer(RecordBatch batch) {
         if (batch.recordCount() <= 0 || batch.lastOffset() - batch.baseOffset() + 1 != batch.recordCount()) {
-            throw invalid("The offsets of the batch do not fit to its " + batch.recordCount() + " records.");
+            throw invalid("record count must be positive and match the batch's offset range, but was " + batch.recordCount());
         }
         if (batch.isControl()) {
-            throw invalid("Producers do not write control records.");
+            throw invalid("a producer must not write control records");
         }
         if (batch.producerId() >= 0 && batch.baseSequence() < 0) {
-            throw invalid("The batch of producer " + batch.producerId() + " has no sequence number.");
+            throw invalid("base sequence of producer " + batch.producerId() + " must not be negative, but was " + batch.baseSequence());
         }
     }
 
@@ -113,7 +112,7 @@ public final class BatchCheck {
                 errors.add(new RecordError(
                         cursor.index(),
                         KafkaError.INVALID_RECORD,
-                        "The topic is compacted, so every record needs a key."));
+                        "records of a compacted topic must have a key"));
             } else if (timestampError != null) {
                 errors.add(new RecordError(cursor.index(), KafkaError.INVALID_TIMESTAMP, timestampError));
             }
@@ -132,7 +131,7 @@ public final class BatchCheck {
                     : null;
         }
         return now - timestamp > settings.maxBehindMs() || timestamp - now > settings.maxAheadMs()
-                ? "The timestamp " + timestamp + " is too far from the broker's time, which is " + now + "."
+                ? "timestamp " + timestamp + " is out of the allowed range around the broker's time " + now
                 : null;
     }
 

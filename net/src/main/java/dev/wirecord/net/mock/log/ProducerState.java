@@ -40,11 +40,10 @@ final class ProducerState {
         if (isKnown && batch.baseSequence() != expected) {
             throw new Refusal(
                     KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                    "Producer " + batch.producerId() + " sent number " + batch.baseSequence() + ", and " + expected
-                            + " was next.");
+                    "base sequence of producer " + batch.producerId() + " must be " + expected + ", but was " + batch.baseSequence());
         }
         if (transactionStart.isPresent() && !batch.isTransactional()) {
-            throw new Refusal(KafkaError.INVALID_TXN_STATE, "Producer " + batch.producerId() + " is in a transaction.");
+            throw new Refusal(KafkaError.INVALID_TXN_STATE, "producer " + batch.producerId() + " has an ongoing transaction, so its batches must be transactional");
         }
     }
 
@@ -52,7 +51,7 @@ final class ProducerState {
         if (newEpoch < epoch) {
             throw new Refusal(
                     KafkaError.INVALID_PRODUCER_EPOCH,
-                    "The epoch of the producer is " + newEpoch + ", and " + epoch + " has been seen.");
+                    "producer epoch must be at least " + epoch + ", but was " + newEpoch);
         }
     }
 

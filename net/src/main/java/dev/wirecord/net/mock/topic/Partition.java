@@ -70,8 +70,7 @@ public final class Partition {
     /** Makes another broker the leader, which has to have the partition. */
     public void moveTo(int broker) {
         if (!replicas.contains(broker)) {
-            throw new IllegalArgumentException("Broker " + broker + " cannot lead partition " + index
-                    + ", as these brokers have it: " + replicas + ".");
+            throw new IllegalArgumentException("the leader of partition " + index + " must be one of its replicas " + replicas + ", but was " + broker);
         }
         lead(broker);
     }

@@ -56,10 +56,10 @@ public final class Placement {
         if (replicas == 0 || replicas < DEFAULT || replicas > brokers) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICATION_FACTOR,
-                    "The cluster has " + brokers + " brokers, so there cannot be " + replicas + " replicas.");
+                    "replication factor must be from 1 to the number of brokers (" + brokers + "), but was " + replicas);
         }
         if (count == 0 || count < DEFAULT) {
-            throw new Refusal(KafkaError.INVALID_PARTITIONS, "A topic has at least 1 partition.");
+            throw new Refusal(KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
         }
         return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }
@@ -88,7 +88,7 @@ public final class Placement {
             if (!isValid) {
                 throw new Refusal(
                         KafkaError.INVALID_REPLICA_ASSIGNMENT,
-                        "The brokers " + replicas + " cannot have a partition; there are " + cluster.brokers() + ".");
+                        "replicas must be distinct brokers of " + cluster.brokers() + ", equally many for each partition, but were " + replicas);
             }
         }
     }

@@ -102,15 +102,15 @@ public final class Reassignments implements Behaviour {
                 .flatMap(found -> found.partition(asked.partitionIndex()))
                 .orElseThrow(() -> new Refusal(
                         KafkaError.UNKNOWN_TOPIC_OR_PARTITION,
-                        "There is no partition " + asked.partitionIndex() + "."));
+                        "partition " + topic + "-" + asked.partitionIndex() + " does not exist"));
         if (asked.replicas() == null) {
-            throw new Refusal(KafkaError.NO_REASSIGNMENT_IN_PROGRESS, "The partition is not on its way.");
+            throw new Refusal(KafkaError.NO_REASSIGNMENT_IN_PROGRESS, "the partition is not being reassigned");
         }
         placement.require(List.of(asked.replicas()));
         if (!mayChangeCount && asked.replicas().size() != partition.replicas().size()) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICATION_FACTOR,
-                    "The partition has " + partition.replicas().size() + " replicas.");
+                    "replication factor must remain " + partition.replicas().size() + ", but was " + asked.replicas().size());
         }
         topics.place(partition, asked.replicas());
     }

@@ -100,7 +100,7 @@ public final class TopicAdmin implements Behaviour {
             TopicNames.requireNew(asked.name(), topics);
             if (topics.find(asked.name()).isPresent()) {
                 throw new Refusal(
-                        KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic \"" + asked.name() + "\" already.");
+                        KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + asked.name() + "\" already exists");
             }
             Map<String, String> options = options(asked);
             List<List<Integer>> replicas = replicas(asked);
@@ -141,7 +141,7 @@ public final class TopicAdmin implements Behaviour {
         for (int index = 0; index < ordered.size(); index++) {
             if (ordered.get(index).partitionIndex() != index) {
                 throw new Refusal(
-                        KafkaError.INVALID_REPLICA_ASSIGNMENT, "Partitions are numbered from 0 on, without gaps.");
+                        KafkaError.INVALID_REPLICA_ASSIGNMENT, "partition indexes must be consecutive and start at 0");
             }
         }
         List<List<Integer>> chosen =
@@ -154,7 +154,7 @@ public final class TopicAdmin implements Behaviour {
         Map<String, String> options = new HashMap<>();
         for (CreatableTopicConfig config : asked.configs()) {
             if (config.value() == null) {
-                throw new Refusal(KafkaError.INVALID_CONFIG, config.name() + " needs a value.");
+                throw new Refusal(KafkaError.INVALID_CONFIG, config.name() + " must have a value");
             }
             options.put(config.name(), config.value());
         }
@@ -177,7 +177,7 @@ public final class TopicAdmin implements Behaviour {
         try {
             requireUnique(asked.name(), duplicates);
             Topic topic = topics.find(asked.name())
-                    .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "There is no such topic."));
+                    .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
             List<List<Integer>> replicas = newReplicas(topic, asked);
             if (!isTrial) {
                 topics.grow(topic, replicas);
@@ -195,7 +195,7 @@ public final class TopicAdmin implements Behaviour {
         int more = Math.max(0, asked.count()) - before;
         if (more <= 0) {
             throw new Refusal(
-                    KafkaError.INVALID_PARTITIONS, "The topic has " + before + " partitions, and can only get more.");
+                    KafkaError.INVALID_PARTITIONS, "partition count must be greater than the current " + before);
         }
         requireWithinLimit(more);
         if (asked.assignments() == null) {
@@ -208,7 +208,7 @@ public final class TopicAdmin implements Behaviour {
         if (chosen.size() != more) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICA_ASSIGNMENT,
-                    "There are brokers for " + chosen.size() + " new partitions, and " + more + " are wanted.");
+                    "the number of assignments must equal the number of new partitions (" + more + "), but was " + chosen.size());
         }
         placement.require(chosen);
         return chosen;

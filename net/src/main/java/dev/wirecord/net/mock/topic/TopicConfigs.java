@@ -37,10 +37,10 @@ public final class TopicConfigs implements Configured {
 
     private Topic require(String name) {
         if (!TopicNames.isValid(name)) {
-            throw new Refusal(KafkaError.INVALID_TOPIC_EXCEPTION, "\"" + name + "\" is no name for a topic.");
+            throw new Refusal(KafkaError.INVALID_TOPIC_EXCEPTION, "invalid topic name \"" + name + "\"");
         }
         return topics.find(name)
-                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "There is no such topic."));
+                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class Topics {
     private Topic add(String name, List<List<Integer>> replicas, Map<String, String> options) {
         Topic topic = new Topic(name, options, TopicOptions.inherited(ofBrokers()), partitions(0, replicas));
         if (byName.containsKey(name)) {
-            throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "There is a topic \"" + name + "\" already.");
+            throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + name + "\" already exists");
         }
         byName.put(name, topic);
         byId.put(topic.id(), topic);

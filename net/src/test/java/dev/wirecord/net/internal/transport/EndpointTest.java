@@ -68,7 +68,7 @@ class EndpointTest {
     void rejectsWhatKafkaRejects(String text) {
         assertThrows(ConfigException.class, () -> kafka(text));
         assertEquals(
-                "\"" + text + "\" is not an address. Write it as in \"localhost:9092\".",
+                "address must be host:port, such as \"localhost:9092\", but was \"" + text + "\"",
                 assertThrows(IllegalArgumentException.class, () -> Endpoint.parseAll(text))
                         .getMessage());
     }

@@ -123,7 +123,7 @@ public final class ClassicGroup implements Group {
                 : generations.protocolType().equals(request.protocolType()) && roster.understands(request);
         if (!isSame) {
             throw new Refusal(
-                    KafkaError.INCONSISTENT_GROUP_PROTOCOL, "The other members do not know the client's protocols.");
+                    KafkaError.INCONSISTENT_GROUP_PROTOCOL, "the member's protocols are incompatible with those of the group");
         }
     }
 
@@ -154,7 +154,7 @@ public final class ClassicGroup implements Group {
     public CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request) {
         ClassicMember member = require(request);
         if (generations.state() == State.JOINING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "Members are joining.");
+            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
         }
         return generations.sync(member, request.assignments());
     }
@@ -164,7 +164,7 @@ public final class ClassicGroup implements Group {
                 require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId()));
         if (contradicts(request.protocolType(), generations.protocolType())
                 || contradicts(request.protocolName(), generations.protocol())) {
-            throw new Refusal(KafkaError.INCONSISTENT_GROUP_PROTOCOL, "The generation has another protocol.");
+            throw new Refusal(KafkaError.INCONSISTENT_GROUP_PROTOCOL, "protocol type and name must match those of the generation");
         }
         return member;
     }
@@ -176,12 +176,12 @@ public final class ClassicGroup implements Group {
 
     private ClassicMember require(Identity client) {
         if (generations.state() == State.EMPTY) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "The group has no members.");
+            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group is empty");
         }
         ClassicMember member = roster.require(client);
         if (client.epoch() != generations.number()) {
             throw new Refusal(
-                    KafkaError.ILLEGAL_GENERATION, "The group is in generation " + generations.number() + ".");
+                    KafkaError.ILLEGAL_GENERATION, "generation id must be " + generations.number() + ", but was " + client.epoch());
         }
         return member;
     }
@@ -194,7 +194,7 @@ public final class ClassicGroup implements Group {
     public void heartbeat(HeartbeatRequest request) {
         generations.heard(require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId())));
         if (generations.state() == State.JOINING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "Members are joining.");
+            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
         }
     }
 
@@ -264,13 +264,13 @@ public final class ClassicGroup implements Group {
             roster.require(client);
             if (client.epoch() != generations.number()) {
                 throw new Refusal(
-                        KafkaError.ILLEGAL_GENERATION, "The group is in generation " + generations.number() + ".");
+                        KafkaError.ILLEGAL_GENERATION, "generation id must be " + generations.number() + ", but was " + client.epoch());
             }
         } else if (!isTransactional) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "The group has members, and the client is none of them.");
+            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "only members can commit offsets while the group is not empty");
         }
         if (!isTransactional && generations.state() == State.SYNCING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "Partitions are being assigned.");
+            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is completing a rebalance");
         }
     }
 
@@ -280,7 +280,7 @@ public final class ClassicGroup implements Group {
     @Override
     public void admitOffsetDeletion() {
         if (!isEmpty() && !ConsumerMetadata.isUsed(generations.protocolType())) {
-            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "Nobody knows which topics the members read.");
+            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "the group is not empty and does not use the consumer protocol type");
         }
     }
 

@@ -51,10 +51,10 @@ final class Roster {
         Optional<ClassicMember> found =
                 client.instanceId() == null ? find(client.memberId()) : findStatic(client.instanceId());
         ClassicMember member = found.orElseThrow(
-                () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "\"" + client.memberId() + "\" is not in the group."));
+                () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + client.memberId() + "\" is not in the group"));
         if (!member.id().equals(client.memberId())) {
             throw new Refusal(
-                    KafkaError.FENCED_INSTANCE_ID, "\"" + member.id() + "\" has taken the place of this member.");
+                    KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by member \"" + member.id() + "\"");
         }
         return member;
     }

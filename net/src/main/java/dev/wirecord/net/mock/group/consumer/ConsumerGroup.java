@@ -240,7 +240,7 @@ public final class ConsumerGroup implements Group {
     private ConsumerMember requireClassic(Identity client) {
         ConsumerMember member = roster.require(client.memberId(), client.instanceId());
         if (member.classic().isEmpty()) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "\"" + member.id() + "\" speaks another protocol.");
+            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + member.id() + "\" uses another group protocol");
         }
         requireEpoch(member, client.epoch());
         extendSession(member);
@@ -278,7 +278,7 @@ public final class ConsumerGroup implements Group {
         if (mustHaveLeft && former.epoch() != ConsumerMember.AWAY) {
             throw new Refusal(
                     KafkaError.UNRELEASED_INSTANCE_ID,
-                    "\"" + former.id() + "\" has this instance id and has not left.");
+                    "the instance id is still in use by member \"" + former.id() + "\"");
         }
         ConsumerMember member = newMember(id, former.instanceId(), Client.of(caller));
         member.succeed(former);
@@ -295,7 +295,7 @@ public final class ConsumerGroup implements Group {
                 && owned.filter(member.assigned()::containsAll).isPresent();
         if (request.memberEpoch() != member.epoch() && !hasMissedAnswer) {
             throw new Refusal(
-                    KafkaError.FENCED_MEMBER_EPOCH, "\"" + member.id() + "\" is in epoch " + member.epoch() + ".");
+                    KafkaError.FENCED_MEMBER_EPOCH, "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
         }
         return member;
     }
@@ -413,7 +413,7 @@ public final class ConsumerGroup implements Group {
         }
         ConsumerMember member = roster.require(client.memberId(), null);
         if (!isTransactional && member.classic().isEmpty() && version < FIRST_COMMIT) {
-            throw new Refusal(KafkaError.UNSUPPORTED_VERSION, "Members commit with version 9 or later.");
+            throw new Refusal(KafkaError.UNSUPPORTED_VERSION, "members of a consumer group must use OffsetCommit v9 or later");
         }
         boolean hasKeptAll = client.epoch() < member.epoch()
                 && partitions.stream().allMatch(partition -> hasSince(member, client.epoch(), partition));
@@ -432,7 +432,7 @@ public final class ConsumerGroup implements Group {
         if (member.epoch() != epoch) {
             throw new Refusal(
                     member.classic().isPresent() ? KafkaError.ILLEGAL_GENERATION : KafkaError.STALE_MEMBER_EPOCH,
-                    "\"" + member.id() + "\" is in epoch " + member.epoch() + ".");
+                    "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
         }
     }
 
@@ -455,7 +455,7 @@ public final class ConsumerGroup implements Group {
         Optional<ConsumerMember> member = memberId.isEmpty()
                 ? Optional.ofNullable(instanceId).flatMap(roster::findStatic)
                 : roster.find(memberId).filter(each -> each.classic().isPresent());
-        remove(member.orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "There is no such member.")));
+        remove(member.orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the member is not in the group")));
     }
 
     @Override

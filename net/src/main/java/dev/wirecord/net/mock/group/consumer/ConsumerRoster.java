@@ -40,9 +40,9 @@ final class ConsumerRoster {
     ConsumerMember require(String memberId, @Nullable String instanceId) {
         ConsumerMember member = (instanceId == null ? find(memberId) : findStatic(instanceId))
                 .orElseThrow(
-                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "\"" + memberId + "\" is not in the group."));
+                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
         if (!member.id().equals(memberId)) {
-            throw new Refusal(KafkaError.FENCED_INSTANCE_ID, "Another member has taken the place of this one.");
+            throw new Refusal(KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by another with the same instance id");
         }
         return member;
     }

@@ -21,28 +21,28 @@ public final class HeartbeatCheck {
      */
     public static void require(ConsumerGroupHeartbeatRequest request, int version) {
         boolean isJoining = request.memberEpoch() == 0;
-        refuseIf(request.groupId().isEmpty(), "The group needs a name.");
-        refuseIf(isEmpty(request.instanceId()) || isEmpty(request.rackId()), "A name is not empty.");
+        refuseIf(request.groupId().isEmpty(), "GroupId must not be empty");
+        refuseIf(isEmpty(request.instanceId()) || isEmpty(request.rackId()), "InstanceId and RackId must not be empty");
         refuseIf(
                 request.memberId().isEmpty() && (!isJoining || version >= FIRST_WITH_OWN_IDS),
-                "Members choose their ids.");
-        refuseIf(request.memberEpoch() < ConsumerMember.AWAY, "There is no such epoch.");
+                "MemberId must not be empty");
+        refuseIf(request.memberEpoch() < ConsumerMember.AWAY, "MemberEpoch must be at least " + ConsumerMember.AWAY + ", but was " + request.memberEpoch());
         refuseIf(
                 request.memberEpoch() == ConsumerMember.AWAY && request.instanceId() == null,
-                "Only static members leave for some time.");
+                "InstanceId must be set if MemberEpoch is " + ConsumerMember.AWAY);
         if (isJoining) {
-            refuseIf(request.rebalanceTimeoutMs() < 0, "Members say how long they may take.");
+            refuseIf(request.rebalanceTimeoutMs() < 0, "RebalanceTimeoutMs must be set when joining");
             refuseIf(
                     request.topicPartitions() == null
                             || !request.topicPartitions().isEmpty(),
-                    "Members join without partitions.");
+                    "TopicPartitions must be an empty list when joining");
             refuseIf(
                     request.subscribedTopicNames() == null && request.subscribedTopicRegex() == null,
-                    "Members say what they read.");
+                    "SubscribedTopicNames or SubscribedTopicRegex must be set when joining");
         }
         if (request.serverAssignor() != null && !TargetAssignment.hasAssignor(request.serverAssignor())) {
             throw new Refusal(
-                    KafkaError.UNSUPPORTED_ASSIGNOR, "There is no assignor \"" + request.serverAssignor() + "\".");
+                    KafkaError.UNSUPPORTED_ASSIGNOR, "unsupported server assignor \"" + request.serverAssignor() + "\"");
         }
         if (request.subscribedTopicRegex() != null) {
             requirePattern(request.subscribedTopicRegex());

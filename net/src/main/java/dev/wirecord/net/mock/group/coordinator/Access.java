@@ -24,7 +24,7 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats 
      */
     Groups require(Caller caller, String groupId) {
         if (check(caller, groupId) != KafkaError.NONE) {
-            throw new Refusal(KafkaError.NOT_COORDINATOR, "Another broker coordinates \"" + groupId + "\".");
+            throw new Refusal(KafkaError.NOT_COORDINATOR, "this broker is not the coordinator of group \"" + groupId + "\"");
         }
         return groups;
     }
@@ -32,7 +32,7 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats 
     /** Returns the groups like {@link #require}, and also rejects an empty group id. */
     Groups requireNamed(Caller caller, String groupId) {
         if (groupId.isEmpty()) {
-            throw new Refusal(KafkaError.INVALID_GROUP_ID, "A group with members has a name.");
+            throw new Refusal(KafkaError.INVALID_GROUP_ID, "group id must not be empty");
         }
         return require(caller, groupId);
     }

@@ -72,7 +72,7 @@ final class ClassicDescriptions implements Handlers {
         return caller.version() < FIRST_WITH_UNKNOWN_GROUPS
                 ? result.authorizedOperations(operations).build()
                 : result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
-                        .errorMessage("There is no classic group \"" + groupId + "\".")
+                        .errorMessage("classic group \"" + groupId + "\" does not exist")
                         .build();
     }
 

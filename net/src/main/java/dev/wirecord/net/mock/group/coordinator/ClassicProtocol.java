@@ -82,7 +82,7 @@ final class ClassicProtocol implements Handlers {
         Groups groups = access.requireNamed(caller, request.groupId());
         Duration session = Duration.ofMillis(request.sessionTimeoutMs());
         if (session.compareTo(settings.shortestSession()) < 0 || session.compareTo(settings.longestSession()) > 0) {
-            throw new Refusal(KafkaError.INVALID_SESSION_TIMEOUT, "A session cannot last for " + session + ".");
+            throw new Refusal(KafkaError.INVALID_SESSION_TIMEOUT, "session timeout must be within group.min.session.timeout.ms and group.max.session.timeout.ms, but was " + session);
         }
         Optional<Group> found = groups.find(request.groupId());
         if (found.isPresent() && found.get() instanceof ConsumerGroup group && !group.isEmpty()) {
@@ -100,7 +100,7 @@ final class ClassicProtocol implements Handlers {
             return classic;
         }
         if (!request.memberId().isEmpty()) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "There is no such group.");
+            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist");
         }
         return groups.put(request.groupId(), new ClassicGroup(groups, settings));
     }
@@ -109,7 +109,7 @@ final class ClassicProtocol implements Handlers {
         return groups.find(groupId)
                 .filter(ClassicGroup.class::isInstance)
                 .map(ClassicGroup.class::cast)
-                .orElseThrow(() -> new Refusal(otherwise, "\"" + groupId + "\" is no classic group."));
+                .orElseThrow(() -> new Refusal(otherwise, "\"" + groupId + "\" is not a classic group"));
     }
 
     private static Optional<ConsumerGroup> findMixed(Groups groups, String groupId) {
@@ -168,7 +168,7 @@ final class ClassicProtocol implements Handlers {
 
     private static void leave(Groups groups, String groupId, String memberId, @Nullable String instanceId) {
         groups.find(groupId)
-                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "There is no such group."))
+                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist"))
                 .leave(memberId, instanceId);
     }
 }

@@ -67,7 +67,7 @@ final class ConsumerDescriptions implements Handlers {
                             .authorizedOperations(operations)
                             .build())
                     .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
-                            .errorMessage("There is no consumer group \"" + groupId + "\".")
+                            .errorMessage("consumer group \"" + groupId + "\" does not exist")
                             .build());
         } catch (Refusal e) {
             return result.errorCode(e.error().code()).build();

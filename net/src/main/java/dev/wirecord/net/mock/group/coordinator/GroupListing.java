@@ -69,9 +69,9 @@ final class GroupListing implements Handlers {
             Groups groups = access.require(caller, groupId);
             Group group = groups.find(groupId)
                     .orElseThrow(
-                            () -> new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + groupId + "\"."));
+                            () -> new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + groupId + "\" does not exist"));
             if (!group.isEmpty()) {
-                throw new Refusal(KafkaError.NON_EMPTY_GROUP, "\"" + groupId + "\" has members.");
+                throw new Refusal(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
             }
             groups.delete(groupId);
             return result.build();

@@ -77,10 +77,10 @@ public final class GroupOptions {
         backlog(ALL.value(values, OFFSET_RESET));
         List<String> tags = Option.elements(ALL.value(values, RACK_TAGS));
         if (new HashSet<>(tags).size() < tags.size()) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, RACK_TAGS + " has an element twice.");
+            throw new Refusal(KafkaError.INVALID_CONFIG, RACK_TAGS + " must not contain duplicates");
         }
         if (!ALL.value(values, "errors.deadletterqueue.topic.name").isEmpty()) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, "The mock writes no records to dead letter queues.");
+            throw new Refusal(KafkaError.INVALID_CONFIG, "the mock does not support dead letter queues");
         }
     }
 
@@ -98,6 +98,6 @@ public final class GroupOptions {
         } catch (DateTimeParseException e) {
             // Refused below, as a negative one is.
         }
-        throw new Refusal(KafkaError.INVALID_CONFIG, OFFSET_RESET + " cannot be \"" + reset + "\".");
+        throw new Refusal(KafkaError.INVALID_CONFIG, OFFSET_RESET + " must be earliest, latest or by_duration:<ISO-8601 duration>, but was \"" + reset + "\"");
     }
 }

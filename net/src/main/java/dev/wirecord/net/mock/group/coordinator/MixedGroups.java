@@ -68,7 +68,7 @@ final class MixedGroups {
                 .flatMap(ConsumerMetadata::subscription)
                 .orElseThrow(() -> new Refusal(
                         KafkaError.INCONSISTENT_GROUP_PROTOCOL,
-                        "The other members are consumers, and the client is none."));
+                        "a member of a consumer group must send a consumer protocol subscription"));
         String instanceId = request.groupInstanceId();
         String id = request.memberId().isEmpty()
                 ? (instanceId == null ? caller.clientId() : instanceId) + "-" + UUID.randomUUID()
@@ -144,6 +144,6 @@ final class MixedGroups {
     }
 
     private static Refusal rebalance() {
-        return new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "There are other partitions for the member.");
+        return new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the member's assignment has changed, so it must rejoin");
     }
 }

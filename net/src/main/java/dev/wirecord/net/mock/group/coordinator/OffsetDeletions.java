@@ -37,7 +37,7 @@ final class OffsetDeletions implements Handlers {
         Groups groups = access.requireNamed(caller, request.groupId());
         Group group = groups.find(request.groupId())
                 .orElseThrow(() ->
-                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no group \"" + request.groupId() + "\"."));
+                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + request.groupId() + "\" does not exist"));
         group.admitOffsetDeletion();
         GroupOffsets offsets = groups.offsets(request.groupId());
         return new OffsetDeleteResponseBuilder()

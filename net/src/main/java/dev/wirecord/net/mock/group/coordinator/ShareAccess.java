@@ -22,7 +22,7 @@ record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings
     ShareGroup find(String groupId) {
         return lookUp(groupId)
                 .orElseThrow(() ->
-                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "There is no share group \"" + groupId + "\"."));
+                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "share group \"" + groupId + "\" does not exist"));
     }
 
     /** A new group without members. */

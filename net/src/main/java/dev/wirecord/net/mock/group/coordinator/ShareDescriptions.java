@@ -67,7 +67,7 @@ final class ShareDescriptions implements Handlers {
                             .authorizedOperations(operations)
                             .build())
                     .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
-                            .errorMessage("There is no share group \"" + groupId + "\".")
+                            .errorMessage("share group \"" + groupId + "\" does not exist")
                             .build());
         } catch (Refusal e) {
             return result.errorCode(e.error().code()).build();

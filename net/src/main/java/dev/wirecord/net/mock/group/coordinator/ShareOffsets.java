@@ -158,7 +158,7 @@ final class ShareOffsets implements Handlers {
     private ShareGroup requireEmpty(String groupId) {
         ShareGroup group = shares.find(groupId);
         if (!group.isEmpty()) {
-            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "\"" + groupId + "\" has members.");
+            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
         }
         return group;
     }
@@ -207,7 +207,7 @@ final class ShareOffsets implements Handlers {
                     return result.topicId(topic.id()).build();
                 })
                 .orElseGet(() -> result.errorCode(KafkaError.UNKNOWN_TOPIC_OR_PARTITION.code())
-                        .errorMessage("There is no such topic.")
+                        .errorMessage("the topic does not exist")
                         .build());
     }
 }

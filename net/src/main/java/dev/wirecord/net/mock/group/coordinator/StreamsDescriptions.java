@@ -23,7 +23,7 @@ final class StreamsDescriptions implements Handlers {
                                 .groupId(id)
                                 .errorCode((id.isEmpty() ? KafkaError.INVALID_GROUP_ID : KafkaError.GROUP_ID_NOT_FOUND)
                                         .code())
-                                .errorMessage("The mock has no streams groups.")
+                                .errorMessage("the mock does not support streams groups")
                                 .build())
                         .toList())
                 .build();

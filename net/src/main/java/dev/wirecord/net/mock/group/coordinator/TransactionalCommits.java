@@ -60,7 +60,7 @@ final class TransactionalCommits implements Handlers {
         if (error != KafkaError.NONE) {
             throw new Refusal(
                     VersionedErrors.ofVerification(error, caller.version() >= FIRST_WITH_ABORTABLE),
-                    "The producer has no such transaction.");
+                    "the offsets are not part of an ongoing transaction of the producer");
         }
         return groups;
     }

@@ -99,7 +99,7 @@ public final class ShareGroup implements Group {
                 ? members.computeIfAbsent(request.memberId(), id -> new Member(id, Client.of(caller), new Alarm(timer)))
                 : require(request.memberId());
         if (!isJoining && request.memberEpoch() > member.epoch) {
-            throw new Refusal(KafkaError.FENCED_MEMBER_EPOCH, "The member is in epoch " + member.epoch + ".");
+            throw new Refusal(KafkaError.FENCED_MEMBER_EPOCH, "member epoch must be " + member.epoch);
         }
         member.rackId = request.rackId() == null ? member.rackId : request.rackId();
         Set<String> now =
@@ -121,7 +121,7 @@ public final class ShareGroup implements Group {
     private Member require(String memberId) {
         return Optional.ofNullable(members.get(memberId))
                 .orElseThrow(
-                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "\"" + memberId + "\" is not in the group."));
+                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
     }
 
     /** Removes a member without its records, which it can still acknowledge in its share sessions. */
@@ -310,7 +310,7 @@ public final class ShareGroup implements Group {
     }
 
     private static Refusal refusal() {
-        return new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "Share groups do not commit offsets.");
+        return new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "share groups do not commit offsets");
     }
 
     @Override
@@ -318,7 +318,7 @@ public final class ShareGroup implements Group {
 
     @Override
     public void leave(String memberId, @Nullable String instanceId) {
-        throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "Share groups have no static members.");
+        throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "share groups have no static members");
     }
 
     @Override
