@@ -12,6 +12,6 @@
 
   <artifactId>wirecord-annotations</artifactId>
   <name>Wirecord annotations</name>
-  <description>What users write on a record.</description>
+  <description>Annotations that declare Kafka messages as Java records.</description>
 
 </project>

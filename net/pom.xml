@@ -12,7 +12,7 @@
 
   <artifactId>wirecord-net</artifactId>
   <name>Wirecord net</name>
-  <description>Connections that speak Kafka's protocol: typed calls to a broker, and a server, a proxy and a mock cluster with rules.</description>
+  <description>A Kafka protocol client, server, proxy and mock broker, with filters and fault injection.</description>
 
   <properties>
     <!-- The last clients before 4.0, which speak older versions. -->

@@ -12,7 +12,7 @@
 
   <artifactId>wirecord-processor</artifactId>
   <name>Wirecord processor</name>
-  <description>What javac runs: annotated records in, codecs out.</description>
+  <description>The annotation processor that generates codecs from annotated records.</description>
 
   <dependencies>
     <dependency>

@@ -12,7 +12,7 @@
 
   <artifactId>wirecord-runtime</artifactId>
   <name>Wirecord runtime</name>
-  <description>What programs run: registry, bytes, headers, frames, record batches.</description>
+  <description>The runtime library: codec registry, primitive encodings, headers, frames and record batches.</description>
 
   <dependencies>
     <!-- Annotations for NullAway. Programs need them neither to compile nor to run. -->

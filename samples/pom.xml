@@ -12,7 +12,7 @@
 
   <artifactId>wirecord-samples</artifactId>
   <name>Wirecord samples</name>
-  <description>Small programs to start from.</description>
+  <description>Example programs.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-api</artifactId>
   <name>Wirecord API guard</name>
-  <description>What programs rely on, written down, and programs and files of earlier releases that must keep working.</description>
+  <description>Compatibility tests: the public API signatures, and programs and files of earlier releases.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

@@ -14,7 +14,7 @@
   <artifactId>wirecord-bom</artifactId>
   <packaging>pom</packaging>
   <name>Wirecord BOM</name>
-  <description>The versions of Wirecord's modules that belong together.</description>
+  <description>The bill of materials that aligns the versions of Wirecord's modules.</description>
 
   <dependencyManagement>
     <dependencies>

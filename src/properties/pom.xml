@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-properties</artifactId>
   <name>Wirecord properties</name>
-  <description>What holds for any input, tried on valid ones that were changed. Never shipped.</description>
+  <description>Property tests on randomly mutated input. Never shipped.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
