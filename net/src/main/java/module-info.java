@@ -1,4 +1,4 @@
-/** Connections that speak Kafka's protocol. */
+/** A client, server, proxy and mock broker for the Kafka protocol. */
 module dev.wirecord.net {
     requires com.ongres.scram.client;
     requires static dev.wirecord.annotation;

@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What clients asked, and what they were answered, the oldest first. The last 1000 exchanges are kept, fewer when they are
+ * The history of requests and responses, oldest first. The last 1000 exchanges are kept, fewer when they are
  * large.
  *
  * <pre>{@code
  * OffsetCommitRequest commit = broker.exchanges().of(OffsetCommitRequest.class).get(0).request();
  * }</pre>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
@@ -48,28 +48,28 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     }
 
     /**
-     * Tells somebody of every exchange from now on, when it is over: the client gets its answer, or never will. Large answers of
-     * a proxy are then read whole before they pass.
+     * Adds a listener that is called for each exchange from now on, when the client gets its response or it is clear
+     * that it gets none. A proxy then buffers large responses instead of streaming them.
      *
-     * @param listener is called by the thread that answers the client, which waits meanwhile. The frames have secrets in them,
-     *     which a {@link Redactor} takes out. What it throws is logged
+     * @param listener runs on the thread that writes the response, and blocks it. The frames contain secrets, which a
+     *     {@link Redactor} masks. Exceptions from the listener are logged
      */
     public void listen(Consumer<Exchange> listener) {
         log.listen(listener);
     }
 
     /**
-     * Records every exchange from now on, until the broker is closed. A {@link RecordingReader} reads the file, and {@code wirecord
-     * explain} shows it. Passwords, tokens and other secrets are left out.
+     * Records every exchange from now on, until the broker is closed. A {@link RecordingReader} reads the file, and
+     * {@code wirecord explain} shows it. Passwords, tokens and other secrets are redacted.
      *
      * @param file is created or overwritten, with access for its owner only where the file system supports that
-     * @throws UncheckedIOException when it cannot be written
+     * @throws UncheckedIOException if the file cannot be written
      */
     public void record(Path file) {
         record(file, redactor.withRecordValues());
     }
 
-    /** The same without the values and headers of records. */
+    /** Records like {@link #record}, but also masks record values and headers. */
     public void recordWithoutValues(Path file) {
         record(file, redactor);
     }
@@ -86,7 +86,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         log.clear();
     }
 
-    /** All exchanges, unknown APIs and tokens of SASL included. */
+    /** Returns all exchanges, including unknown APIs and raw SASL tokens. */
     public List<RecordedExchange<?, ?>> all() {
         return log.all().stream()
                 .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor, log))
@@ -98,12 +98,12 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         return all().iterator();
     }
 
-    /** The exchanges that began with one type of request. */
+    /** Returns the exchanges of one request type. */
     public <Q extends KafkaRequest<R>, R> List<RecordedExchange<Q, R>> of(Class<Q> request) {
         return find(request, log.all());
     }
 
-    /** The exchanges that began with one type of request, whose record does not name its response. */
+    /** Returns the exchanges of a request type whose record does not declare its response type. */
     public <Q, R> List<RecordedExchange<Q, R>> of(Class<Q> request, Class<R> response) {
         return find(request, log.all());
     }
@@ -117,23 +117,26 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     }
 
     /**
-     * Waits until a request of one type has been answered, or its connection has ended. One that was there before the call
-     * counts, too.
+     * Waits until a request of the given type has its response, or its connection has closed. Exchanges that completed
+     * before this call also count.
      *
      * @return the first such exchange
-     * @throws AssertionError when there is none in time
+     * @throws AssertionError if there is none within the timeout
      */
     public <Q extends KafkaRequest<R>, R> RecordedExchange<Q, R> await(Class<Q> request, Duration limit) {
         return await(request, exchange -> true, limit);
     }
 
-    /** The same, for the first exchange that meets a condition. */
+    /** Waits like {@link #await(Class, Duration)} for the first exchange that meets a condition. */
     public <Q extends KafkaRequest<R>, R> RecordedExchange<Q, R> await(
             Class<Q> request, Predicate<? super RecordedExchange<Q, R>> condition, Duration limit) {
         return awaitAny(request, condition, limit);
     }
 
-    /** The same, for a request whose record does not name its response. */
+    /**
+     * Waits for the first exchange that meets a condition, for a request record that does not declare its response
+     * type.
+     */
     public <Q, R> RecordedExchange<Q, R> await(
             Class<Q> request, Class<R> response, Predicate<? super RecordedExchange<Q, R>> condition, Duration limit) {
         return awaitAny(request, condition, limit);
@@ -148,7 +151,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
             long seen = log.changes();
-            // The condition is the caller's code and may take long, so nobody else waits for it.
+            // The condition is user code and may be slow, so it runs outside the lock.
             Optional<RecordedExchange<Q, R>> found = this.<Q, R>find(request, log.finished()).stream()
                     .filter(condition)
                     .findFirst();
@@ -162,7 +165,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         }
     }
 
-    /** Waits until something holds that requests of clients bring about, and says whether it does. */
+    /** Waits until a condition that depends on client requests holds, and returns false on timeout. */
     boolean await(BooleanSupplier condition, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
@@ -173,7 +176,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
             if (System.nanoTime() >= end) {
                 return false;
             }
-            // A request that wants no answer is no news when it has been handled, so nobody waits long for news.
+            // Handling a request without a response (acks=0) signals nothing, so the wait is capped.
             log.awaitChange(seen, Math.min(end, System.nanoTime() + LONGEST_SLEEP));
         }
     }
@@ -188,7 +191,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
                         .collect(Collectors.joining(", "));
     }
 
-    /** How many exchanges there are, and what they are. */
+    /** Returns a summary of the exchanges. */
     @Override
     public String toString() {
         return callsByApi();

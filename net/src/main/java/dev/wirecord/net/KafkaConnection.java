@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A connection to one broker, over which requests are sent as records and answered with records.
+ * A connection to one broker, whose requests and responses are Java records.
  *
  * <pre>{@code
  * try (KafkaConnection broker = KafkaConnection.open("localhost:9092")) {
@@ -24,22 +24,20 @@ import java.util.concurrent.CompletableFuture;
  * }
  * }</pre>
  *
- * <p>Each request goes out in the highest version that both sides have and that carries all of its values. Error codes
- * in responses are for the caller to look at.
+ * <p>Each request is sent in the highest common version that carries all of its values. The caller must check the error codes in responses.
  *
- * <p>Safe for use by many threads, and many requests may be open at a time. A broker handles those of one connection in
- * turn. Requests that it has not taken yet are kept in memory.
+ * <p>Thread-safe, and many requests may be in flight. A broker handles those of one connection in order. Requests that it has not read yet are kept in memory.
  *
  * <h2>Failures</h2>
  *
- * <p>A request that cannot be written, or whose answer cannot be read, fails alone, with a {@link KafkaCodecException}.
- * When the connection is lost, or a request is not answered in time, the connection ends: all open requests fail with the
+ * <p>A request that cannot be encoded, or whose response cannot be decoded, fails alone, with a {@link KafkaCodecException}.
+ * When the connection is lost, or a request times out, the connection closes: all in-flight requests fail with the
  * same {@link java.io.IOException}, and so do later ones at once. It is a {@link java.net.SocketTimeoutException} after a
  * timeout, and an {@link javax.net.ssl.SSLException} if TLS failed.
  *
  * <h2>Threads</h2>
  *
- * <p>What follows a future, as in {@link CompletableFuture#thenApply}, runs on the thread that reads answers. It may send
+ * <p>A synchronous callback, as in {@link CompletableFuture#thenApply}, runs on the thread that reads responses. It may send
  * more requests, but must not wait for them; {@link CompletableFuture#thenApplyAsync} and the like leave that thread.
  */
 public final class KafkaConnection implements AutoCloseable {
@@ -60,10 +58,10 @@ public final class KafkaConnection implements AutoCloseable {
     }
 
     /**
-     * Connects without TLS or a login.
+     * Connects without TLS or SASL.
      *
      * @param broker its address, such as {@code "localhost:9092"} or {@code "PLAINTEXT://localhost:9092"}
-     * @throws IllegalArgumentException if that is not exactly one address
+     * @throws IllegalArgumentException if it is not exactly one address
      * @throws UncheckedIOException as {@link KafkaConnectionBuilder#open} does
      */
     public static KafkaConnection open(String broker) {
@@ -71,7 +69,7 @@ public final class KafkaConnection implements AutoCloseable {
     }
 
     /**
-     * Begins a connection with options; {@link KafkaConnectionBuilder#open} makes it.
+     * Returns a builder for a connection; {@link KafkaConnectionBuilder#open} connects.
      *
      * @param broker its address, such as {@code "localhost:9092"} or {@code "PLAINTEXT://localhost:9092"}
      * @throws IllegalArgumentException if that is not exactly one address
@@ -83,16 +81,16 @@ public final class KafkaConnection implements AutoCloseable {
     /**
      * Sends a request.
      *
-     * @return the response; null, as soon as the request is written, for a Produce request whose {@code acks} are 0, to which
-     *     brokers say nothing
+     * @return the response; null, as soon as the request is written, for a Produce request with {@code acks=0}, which
+     *     has no response
      */
-    @SuppressWarnings("unchecked") // the record of a request names that of its response
+    @SuppressWarnings("unchecked") // the request record declares its response type
     public <R> CompletableFuture<R> send(KafkaRequest<R> request) {
         return send(request, (Class<R>) Object.class);
     }
 
     /**
-     * Sends a request whose record does not name its response, or names another one than the registry has.
+     * Sends a request whose record does not declare its response type, or declares another one than the registry has.
      *
      * @param response the record that the registry has for the response
      * @return the response, as {@link #send(KafkaRequest)} does
@@ -109,12 +107,12 @@ public final class KafkaConnection implements AutoCloseable {
     }
 
     /**
-     * Sends a request that is encoded already, for programs that work without records or pass messages on. Its version is
-     * for the caller to choose, among the {@link #versions} of the broker.
+     * Sends an already encoded request, for programs that forward messages or work without records. The caller chooses
+     * its version from the broker's {@link #versions}.
      *
-     * @param request the whole frame, with size prefix and header. It is copied, and its correlation id may be any
-     * @return the frame of the response, with the same correlation id; null, as soon as the request is written, where brokers
-     *     say nothing
+     * @param request the whole frame, with size prefix and header. It is copied, and may have any correlation id
+     * @return the response frame, with the same correlation id; null, as soon as the request is written, if the request
+     *     has no response
      */
     public CompletableFuture<ByteBuffer> sendFrame(ByteBuffer request) {
         try {
@@ -124,7 +122,10 @@ public final class KafkaConnection implements AutoCloseable {
         }
     }
 
-    /** The versions of the broker's APIs: as it says, or as {@link KafkaConnectionBuilder#versions} was told. */
+    /**
+     * Returns the broker's supported API versions, from its ApiVersions response or from
+     * {@link KafkaConnectionBuilder#versions}.
+     */
     public List<ApiVersionRange> versions() {
         return brokerVersions;
     }
@@ -139,7 +140,7 @@ public final class KafkaConnection implements AutoCloseable {
         }
     }
 
-    /** Closes the connection and ends its threads. Requests that are open fail. */
+    /** Closes the connection and stops its threads. In-flight requests fail. */
     @Override
     public void close() {
         inFlight.close();

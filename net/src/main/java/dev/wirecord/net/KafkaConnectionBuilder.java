@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a {@link KafkaConnection}.
+ * Configures and opens a {@link KafkaConnection}.
  *
  * <pre>{@code
  * KafkaConnection broker = KafkaConnection.to("kafka.example.com:9093")
@@ -48,7 +48,7 @@ public final class KafkaConnectionBuilder {
         this.broker = broker;
     }
 
-    /** Who the broker's logs, metrics and quotas say that the client is; {@code wirecord} by default. */
+    /** Sets the {@code client.id} for the broker's logs, metrics and quotas; {@code wirecord} by default. */
     public KafkaConnectionBuilder clientId(String newClientId) {
         clientId = Objects.requireNonNull(newClientId, "clientId");
         return this;
@@ -83,21 +83,24 @@ public final class KafkaConnectionBuilder {
         return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     }
 
-    /** The records that are sent and received; by default {@linkplain CodecRegistry#load() all that are found}. */
+    /** Sets the codecs for requests and responses; {@link CodecRegistry#load()} by default. */
     public KafkaConnectionBuilder registry(CodecRegistry newRegistry) {
         registry = Objects.requireNonNull(newRegistry, "registry");
         return this;
     }
 
-    /** What the broker serves. Without this it is asked. A range of one version makes requests use that version. */
+    /**
+     * Sets the broker's supported API versions, which are otherwise queried with ApiVersions. A range of one version
+     * pins requests to that version.
+     */
     public KafkaConnectionBuilder versions(List<ApiVersionRange> brokerVersions) {
         versions = List.copyOf(brokerVersions);
         return this;
     }
 
     /**
-     * Speaks TLS, with the certificates that the context trusts and, where the broker asks for one, the one that it has. The
-     * broker's certificate must be for the host that is connected to.
+     * Enables TLS with the context's trust store, and with its client certificate if the broker requests one (mutual
+     * TLS). The broker's certificate must match the host name.
      */
     public KafkaConnectionBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
@@ -118,11 +121,11 @@ public final class KafkaConnectionBuilder {
     }
 
     /**
-     * Connects, and waits until requests can be sent.
+     * Connects, and blocks until requests can be sent.
      *
-     * @throws UncheckedIOException when there is no connection. Its cause is a {@link java.net.SocketTimeoutException} when
-     *     the time was up, a {@link javax.net.ssl.SSLException} when TLS failed, a {@link
-     *     javax.security.sasl.SaslException} when the login did, and another {@link IOException} otherwise
+     * @throws UncheckedIOException if connecting fails. Its cause is a {@link java.net.SocketTimeoutException} after a
+     *     timeout, a {@link javax.net.ssl.SSLException} if TLS failed, a {@link javax.security.sasl.SaslException} if
+     *     authentication failed, and another {@link IOException} otherwise
      */
     public KafkaConnection open() {
         CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;

@@ -16,9 +16,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between clients and a cluster. Clients that start at {@link #address} stay with the proxy, as every broker has a
- * port of its own here and answers name these ports. Rules delay, answer, change or break what is said; everything else
- * passes as the bytes that came.
+ * A proxy between clients and a Kafka cluster, for fault injection and traffic recording. Clients that bootstrap from {@link #address} keep using the proxy, because each broker has its own port here and responses advertise these ports. Rules delay requests, respond to them, change responses or close connections; all other traffic is forwarded unchanged.
  *
  * <pre>{@code
  * try (KafkaProxy proxy = KafkaProxy.to("localhost:9092")) {
@@ -28,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>It listens on the loopback interface and speaks plaintext to both sides, unless its {@linkplain #builder options} say
- * otherwise. Logins pass through to the brokers.
+ * <p>By default it listens on the loopback interface and uses plaintext on both sides; see {@link #builder}. SASL authentication passes through to the brokers.
  */
 public final class KafkaProxy implements ScriptedBroker {
 
@@ -52,35 +49,37 @@ public final class KafkaProxy implements ScriptedBroker {
     /**
      * Starts a proxy in front of a cluster.
      *
-     * @param brokers the addresses of one or more of its brokers, such as {@code "localhost:9092"}, with commas between them
-     * @throws IllegalArgumentException when one is not an address
-     * @throws UncheckedIOException when there is no free port
+     * @param brokers the cluster's bootstrap servers, separated by commas, such as {@code "localhost:9092"}
+     * @throws IllegalArgumentException if an address is invalid
+     * @throws UncheckedIOException if there is no free port
      */
     public static KafkaProxy to(String brokers) {
         return builder(brokers).start();
     }
 
     /**
-     * Begins a proxy with options; {@link KafkaProxyBuilder#start} starts it.
+     * Returns a builder for a proxy; {@link KafkaProxyBuilder#start} starts it.
      *
-     * @param brokers the addresses of one or more brokers of the cluster, such as {@code "localhost:9092"}, with commas
-     *     between them
-     * @throws IllegalArgumentException when one is not an address
+     * @param brokers the cluster's bootstrap servers, separated by commas, such as {@code "localhost:9092"}
+     * @throws IllegalArgumentException if an address is invalid
      */
     public static KafkaProxyBuilder builder(String brokers) {
         return new KafkaProxyBuilder(Endpoint.parseAll(brokers));
     }
 
-    /** Where clients start. It leads to any broker that was named and answers, even when others are made to fail. */
+    /**
+     * Returns the bootstrap address. It leads to any responsive bootstrap server, even while faults are injected into
+     * others.
+     */
     @Override
     public String address() {
         return server.address().toString();
     }
 
     /**
-     * One broker of the cluster, to make it fail as a whole.
+     * Returns one broker of the cluster, for injecting broker failures.
      *
-     * @param id its node id. The proxy need not have heard of it yet
+     * @param id its node id, which the proxy need not have discovered yet
      */
     public ProxiedBroker broker(int id) {
         return proxiedBrokers.computeIfAbsent(id, any -> new ProxiedBroker(server.broker(id)));

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a {@link KafkaProxy}.
+ * Configures and starts a {@link KafkaProxy}.
  *
  * <pre>{@code
  * KafkaProxy proxy = KafkaProxy.builder("kafka.example.com:9093")
@@ -45,7 +45,7 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Where clients start. The brokers get the ports above it, each the next free one. By default, and where the port is 0, all
+     * Sets the bootstrap address. Each broker gets the next free port above it. By default, and if the port is 0, all
      * are free ports of the loopback interface.
      */
     public KafkaProxyBuilder address(InetSocketAddress newAddress) {
@@ -53,27 +53,27 @@ public final class KafkaProxyBuilder {
         return this;
     }
 
-    /** The host that clients are told, if they reach the proxy by another one, such as those in containers. */
+    /** Sets the host that responses advertise, for clients that reach the proxy by another name, as from containers. */
     public KafkaProxyBuilder advertisedHost(String host) {
         advertisedHost = Objects.requireNonNull(host, "host");
         return this;
     }
 
-    /** Speaks TLS with clients, with the certificate that the context has. */
+    /** Enables TLS for clients, with the context's certificate. */
     public KafkaProxyBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
         return this;
     }
 
-    /** Lets in only clients with a certificate that the context of {@link #tls} trusts. */
+    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
     public KafkaProxyBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;
     }
 
     /**
-     * Speaks TLS with the cluster. The context says which certificates it trusts, and has that of the proxy if the brokers want
-     * one; clients' own stay with the proxy.
+     * Enables TLS to the cluster. The context provides the trust store, and the proxy's certificate if the brokers
+     * require one. Client certificates are not passed on.
      */
     public KafkaProxyBuilder clusterTls(SSLContext context) {
         clusterTls = Objects.requireNonNull(context, "context");
@@ -81,8 +81,8 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Sets the codecs for rules and exchanges; by default {@linkplain CodecRegistry#load() all that are found}. Kafka's own are
-     * used for the APIs that the registry lacks.
+     * Sets the codecs for rules and exchanges; {@link CodecRegistry#load()} by default. Kafka's own are used for the
+     * APIs that the registry lacks.
      */
     public KafkaProxyBuilder registry(CodecRegistry newRegistry) {
         registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));
@@ -163,12 +163,12 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster when
-     * the first client does.
+     * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster
+     * when the first client does.
      *
      * @throws IllegalArgumentException if an upstream address is that of the proxy itself
-     * @throws IllegalStateException when clients need certificates, and the proxy does not speak TLS with them
-     * @throws UncheckedIOException when nobody can listen on that address
+     * @throws IllegalStateException if client certificates are required without TLS for clients
+     * @throws UncheckedIOException if the address cannot be bound
      */
     public KafkaProxy start() {
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);

@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * A server that speaks Kafka's protocol and answers by rules: APIs of Kafka's, or your own.
+ * A Kafka protocol server whose responses are scripted with rules, for Kafka's APIs or custom ones.
  *
  * <pre>{@code
  * try (KafkaServer server = KafkaServer.start()) {
@@ -28,9 +28,7 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>ApiVersions is answered from the rules that there are. A rule that throws is answered with an error and logged; a request
- * that no rule is for closes its connection, as a broker does with unknown ones. Newer rules go over older ones, so a test
- * puts delays and errors over the rules that answer.
+ * <p>ApiVersions advertises the APIs that have rules. If a rule throws, the exception is logged and the client gets an error. A request without a rule closes its connection, as an unknown API does on a broker. Newer rules take precedence, so a test adds delays and errors after the handlers.
  */
 public final class KafkaServer implements ScriptedBroker {
 
@@ -62,13 +60,13 @@ public final class KafkaServer implements ScriptedBroker {
     /**
      * Starts a server on a free port of the loopback interface, with all codecs on the class path.
      *
-     * @throws UncheckedIOException when there is no free port
+     * @throws UncheckedIOException if there is no free port
      */
     public static KafkaServer start() {
         return builder().start();
     }
 
-    /** Begins a server with options; {@link KafkaServerBuilder#start} starts it. */
+    /** Returns a builder for a server; {@link KafkaServerBuilder#start} starts it. */
     public static KafkaServerBuilder builder() {
         return new KafkaServerBuilder();
     }

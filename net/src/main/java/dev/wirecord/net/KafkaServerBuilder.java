@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a {@link KafkaServer}.
+ * Configures and starts a {@link KafkaServer}.
  *
  * <pre>{@code
  * KafkaServer server = KafkaServer.builder()
@@ -50,15 +50,15 @@ public final class KafkaServerBuilder {
 
     KafkaServerBuilder() {}
 
-    /** Where it listens; on a free port where that is 0. A free port of the loopback interface by default. */
+    /** Sets the bind address; port 0 selects a free port. The default is a free port of the loopback interface. */
     public KafkaServerBuilder address(InetSocketAddress newAddress) {
         address = Objects.requireNonNull(newAddress, "address");
         return this;
     }
 
     /**
-     * The host that {@link KafkaServer#address} names, for clients that reach it by another one, such as those in
-     * containers.
+     * Sets the host that {@link KafkaServer#address} returns, for clients that reach the server by another name, as
+     * from containers.
      */
     public KafkaServerBuilder advertisedHost(String host) {
         advertisedHost = Objects.requireNonNull(host, "host");
@@ -66,9 +66,9 @@ public final class KafkaServerBuilder {
     }
 
     /**
-     * The port that {@link KafkaServer#address} names, for clients that reach it by another one.
+     * Sets the port that {@link KafkaServer#address} returns, for clients that reach the server through another port.
      *
-     * @throws IllegalArgumentException when it is not from 1 to 65535
+     * @throws IllegalArgumentException if the port is not from 1 to 65535
      */
     public KafkaServerBuilder advertisedPort(int port) {
         if (port < 1 || port > MAX_PORT) {
@@ -78,13 +78,13 @@ public final class KafkaServerBuilder {
         return this;
     }
 
-    /** Speaks TLS, with the certificate that the context has. */
+    /** Enables TLS, with the context's certificate. */
     public KafkaServerBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
         return this;
     }
 
-    /** Lets in only clients with a certificate that the context of {@link #tls} trusts. */
+    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
     public KafkaServerBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;
@@ -153,7 +153,7 @@ public final class KafkaServerBuilder {
         return this;
     }
 
-    /** The messages that it can read and write; by default {@linkplain CodecRegistry#load() all that are found}. */
+    /** Sets the codecs for requests and responses; {@link CodecRegistry#load()} by default. */
     public KafkaServerBuilder registry(CodecRegistry newRegistry) {
         registry = Objects.requireNonNull(newRegistry, "registry");
         return this;
@@ -213,8 +213,8 @@ public final class KafkaServerBuilder {
      * Starts the server.
      *
      * @throws IllegalArgumentException if {@link #versions} was given a request or a version that the registry lacks
-     * @throws IllegalStateException when clients need certificates, and the server does not speak TLS
-     * @throws UncheckedIOException when nobody can listen on that address
+     * @throws IllegalStateException if client certificates are required without TLS
+     * @throws UncheckedIOException if the address cannot be bound
      */
     public KafkaServer start() {
         CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;

@@ -51,8 +51,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
 
 /**
- * A Kafka cluster in memory, for tests. Unmodified clients work with it, and it starts in milliseconds. Rules go over what it
- * does by itself, so that it fails on command.
+ * An in-memory Kafka cluster for tests. Unmodified clients work with it, and it starts in milliseconds. Rules take precedence over its built-in handling, for fault injection.
  *
  * <pre>{@code
  * try (MockBroker kafka = MockBroker.start()) {
@@ -143,13 +142,13 @@ public final class MockBroker implements ScriptedBroker {
     /**
      * Starts a cluster of one broker on a free port of the loopback interface.
      *
-     * @throws UncheckedIOException when there is no free port
+     * @throws UncheckedIOException if there is no free port
      */
     public static MockBroker start() {
         return builder().start();
     }
 
-    /** Begins a cluster with options; {@link MockBrokerBuilder#start} starts it. */
+    /** Returns a builder for a cluster; {@link MockBrokerBuilder#start} starts it. */
     public static MockBrokerBuilder builder() {
         return new MockBrokerBuilder();
     }
@@ -165,7 +164,7 @@ public final class MockBroker implements ScriptedBroker {
         ports.open(broker);
     }
 
-    /** The addresses of all brokers, separated by commas. */
+    /** Returns the addresses of all brokers, separated by commas, for {@code bootstrap.servers}. */
     @Override
     public String address() {
         return ports.addresses();
@@ -184,7 +183,7 @@ public final class MockBroker implements ScriptedBroker {
     /**
      * Fails if a rule has never applied, an assertion has failed inside one, or no client has sent a request.
      *
-     * @throws AssertionError saying which
+     * @throws AssertionError with the reason
      */
     @Override
     public void verify() {
@@ -192,9 +191,9 @@ public final class MockBroker implements ScriptedBroker {
     }
 
     /**
-     * The same, for clients that work in the background.
+     * Verifies like {@link #verify()}, but waits for clients that run in the background.
      *
-     * @throws AssertionError when that lasts longer than the limit
+     * @throws AssertionError if verification has not succeeded within the timeout
      */
     @Override
     public void verify(Duration limit) {
@@ -204,17 +203,20 @@ public final class MockBroker implements ScriptedBroker {
         }
     }
 
-    /** A topic of that name, which does not have to exist yet. */
+    /** Returns a handle for a topic, which need not exist yet. */
     public MockTopic topic(String name) {
         return new MockTopic(name, topics, placement, clock, lock, exchanges());
     }
 
-    /** A consumer group or share group with that id, which does not have to exist yet. */
+    /** Returns a handle for a consumer group or share group, which need not exist yet. */
     public MockGroup group(String id) {
         return new MockGroup(id, groups, lock, exchanges());
     }
 
-    /** Stops a broker: its connections break, and others take over what it led and coordinated. */
+    /**
+     * Stops a broker. Its connections close, and other brokers take over its partition leaderships and coordinator
+     * roles.
+     */
     public void stopBroker(int broker) {
         List<Transport> connections = lock.call(() -> {
             requireBroker(broker);
@@ -225,7 +227,7 @@ public final class MockBroker implements ScriptedBroker {
         connections.forEach(connection -> connection.close());
     }
 
-    /** Starts a broker again, at the address that it had. */
+    /** Restarts a broker at its previous address. */
     public void startBroker(int broker) {
         lock.run(() -> {
             requireBroker(broker);
@@ -235,12 +237,12 @@ public final class MockBroker implements ScriptedBroker {
         });
     }
 
-    /** Lets a broker coordinate a consumer group, as long as it runs. */
+    /** Makes a broker the coordinator of a group, for as long as that broker is running. */
     public void moveGroup(String groupId, int broker) {
         moveCoordinator(Coordination.GROUP, groupId, broker);
     }
 
-    /** Lets a broker coordinate the transactions of a transactional id, as long as it runs. */
+    /** Makes a broker the transaction coordinator of a transactional id, for as long as that broker is running. */
     public void moveTransactions(String transactionalId, int broker) {
         moveCoordinator(Coordination.TRANSACTION, transactionalId, broker);
     }
@@ -259,8 +261,8 @@ public final class MockBroker implements ScriptedBroker {
     }
 
     /**
-     * Adds to the cluster's time, which also runs by itself. Records that are too old are deleted, and transactions that are
-     * open for too long are aborted.
+     * Advances the cluster's clock, which also follows real time. Records past their retention are deleted, and
+     * transactions that have timed out are aborted.
      */
     public void advance(Duration duration) {
         lock.run(() -> clock.advance(duration));

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a {@link MockBroker}.
+ * Configures and starts a {@link MockBroker}.
  *
  * <pre>{@code
  * MockBroker kafka = MockBroker.builder().brokers(3).start();
@@ -96,7 +96,7 @@ public final class MockBrokerBuilder {
         return () -> new ServerAuthenticator(current, Duration.ZERO);
     }
 
-    /** What clients speak with the brokers, in Kafka's words. */
+    /** Returns the listeners' security protocol, such as SASL_SSL. */
     String protocol() {
         return (users == null ? "" : "SASL_") + (tls == null ? "PLAINTEXT" : "SSL");
     }
@@ -124,19 +124,21 @@ public final class MockBrokerBuilder {
         return config;
     }
 
-    /** How many brokers the cluster has; 1 by default. Their ids count from 1. */
+    /** Sets the number of brokers; 1 by default. Broker ids start at 1. */
     public MockBrokerBuilder brokers(int count) {
         brokers = requirePositive(count, "brokers");
         return this;
     }
 
-    /** How many partitions a topic has when its creator does not say; 1 by default. */
+    /** Sets the default number of partitions of a topic ({@code num.partitions}); 1 by default. */
     public MockBrokerBuilder partitions(int count) {
         partitions = requirePositive(count, "partitions");
         return this;
     }
 
-    /** Whether clients create topics by using them. They do by default, as with Kafka. */
+    /**
+     * Sets whether topics are created on first use ({@code auto.create.topics.enable}); true by default, as in Kafka.
+     */
     public MockBrokerBuilder autoCreateTopics(boolean enabled) {
         createsOnDemand = enabled;
         return this;
@@ -199,8 +201,8 @@ public final class MockBrokerBuilder {
     }
 
     /**
-     * How many bytes all topics may have together; 256 MiB by default. Beyond that producers get POLICY_VIOLATION, and fail at
-     * once.
+     * Sets the storage limit of all topics together; 256 MiB by default. Above it, producers get POLICY_VIOLATION and
+     * fail at once.
      */
     public MockBrokerBuilder maxStoredBytes(long bytes) {
         if (bytes < 0) {
@@ -211,42 +213,42 @@ public final class MockBrokerBuilder {
     }
 
     /**
-     * Where the first broker listens. The others have the ports after it, or free ones where it is 0. By default all have free
-     * ports of the loopback interface.
+     * Sets the bind address of the first broker. The others get the following ports, or free ones if the port is 0. By
+     * default all get free ports of the loopback interface.
      */
     public MockBrokerBuilder address(InetSocketAddress newAddress) {
         address = Objects.requireNonNull(newAddress, "address");
         return this;
     }
 
-    /** The host that clients are told, for those that reach it by another name, such as clients in containers. */
+    /** Sets the advertised host, for clients that reach the mock by another name, as from containers. */
     public MockBrokerBuilder advertisedHost(String host) {
         advertisedHost = Objects.requireNonNull(host, "host");
         return this;
     }
 
-    /** Speaks TLS, with the certificate that the context has. */
+    /** Enables TLS, with the context's certificate. */
     public MockBrokerBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
         return this;
     }
 
-    /** Lets in only clients with a certificate that the context of {@link #tls} trusts. */
+    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
     public MockBrokerBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;
     }
 
-    /** Lets in only these users. Without this, nobody has to log in. */
+    /** Requires SASL authentication as one of these users. By default SASL is disabled. */
     public MockBrokerBuilder sasl(SaslUsers newUsers) {
         users = Objects.requireNonNull(newUsers, "users");
         return this;
     }
 
     /**
-     * Sets the codecs for rules and exchanges; by default {@linkplain CodecRegistry#load() all that are found}. Kafka's own are
-     * used for the APIs that the registry lacks. For built-in handling, a message that the registry replaces is
-     * converted to Kafka's in the nearest version that Kafka has.
+     * Sets the codecs for rules and exchanges; {@link CodecRegistry#load()} by default. Kafka's own are used for the
+     * APIs that the registry lacks. For built-in handling, a message that the registry replaces is converted to Kafka's
+     * in the nearest version that Kafka has.
      */
     public MockBrokerBuilder registry(CodecRegistry newRegistry) {
         registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));
@@ -337,8 +339,8 @@ public final class MockBrokerBuilder {
      * Starts the cluster.
      *
      * @throws IllegalArgumentException if {@linkplain #config configs} contradict each other or the number of brokers
-     * @throws IllegalStateException when clients need certificates, and the cluster does not speak TLS
-     * @throws UncheckedIOException when nobody can listen there
+     * @throws IllegalStateException if client certificates are required without TLS
+     * @throws UncheckedIOException if an address cannot be bound
      */
     public MockBroker start() {
         try {

@@ -1,28 +1,28 @@
 package dev.wirecord.net;
 
 /**
- * A record that members of a share group of a {@link MockBroker} have had.
+ * A record that a {@link MockBroker} has delivered to a share group.
  *
- * @param partition the partition that it is in
+ * @param partition the record's partition
  * @param offset its offset in the partition
- * @param count how often members have got it
- * @param state what has become of it
+ * @param count its delivery count
+ * @param state its delivery state
  */
 public record MockDelivery(int partition, long offset, int count, State state) {
 
-    /** What has become of a record. */
+    /** The delivery state of a record. */
     public enum State {
-        /** A member has it. */
+        /** A member holds the record's acquisition lock. */
         ACQUIRED,
-        /** A member has given it back or kept it for too long, and another one may get it. */
+        /** A member released the record or its lock expired, so it can be delivered again. */
         RELEASED,
-        /** A member is done with it. */
+        /** A member acknowledged the record as processed. */
         ACCEPTED,
-        /** A member did not want it, or it was tried too often. */
+        /** A member rejected the record, or it reached the delivery count limit. */
         REJECTED
     }
 
-    /** Where it is, what has become of it and after how many deliveries, such as {@code "0@17 ACCEPTED after 2"}. */
+    /** Returns partition, offset, state and delivery count, such as {@code "0@17 ACCEPTED after 2"}. */
     @Override
     public String toString() {
         return partition + "@" + offset + " " + state + " after " + count;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A consumer group or share group of a {@link MockBroker}, for a test that looks at what it has read or expels a member.
+ * A consumer group or share group of a {@link MockBroker}, for inspecting its progress or fencing a member.
  *
  * <pre>{@code
  * kafka.group("shop").expel("till-1");
@@ -41,16 +41,16 @@ public final class MockGroup {
         this.exchanges = exchanges;
     }
 
-    /** Its id, as in {@code group.id}. */
+    /** Returns the {@code group.id}. */
     public String id() {
         return id;
     }
 
     /**
-     * Sets its options, in place of all that it had, as administrators do: {@code share.auto.offset.reset=earliest} lets a share
-     * group read what is there before it.
+     * Replaces all of the group's configs, as AlterConfigs does. For example, {@code share.auto.offset.reset=earliest}
+     * lets a share group read existing records.
      *
-     * @throws IllegalArgumentException when there is no such option, or it cannot have the value
+     * @throws IllegalArgumentException if a config is unknown or its value is invalid
      */
     public MockGroup configure(Map<String, String> options) {
         // The map may be user code, so it is read before taking the lock.
@@ -67,7 +67,7 @@ public final class MockGroup {
         return lock.call(() -> coordinator.find(id));
     }
 
-    /** What its members call themselves, as in {@code client.id}; empty when there is no such group. */
+    /** Returns the {@code client.id} of each member; empty if the group does not exist. */
     public List<String> members() {
         return now().map(GroupSnapshot::members).orElse(List.of()).stream()
                 .map(member -> member.client().id())
@@ -75,11 +75,12 @@ public final class MockGroup {
     }
 
     /**
-     * Expels a member, as if it had been silent for too long. It learns of that with its next heartbeat or commit, and joins
-     * again when the others have taken over its partitions. Other members of a share group get the records that it had.
+     * Fences a member, as if its session had timed out. The member finds out at its next heartbeat or commit, and
+     * rejoins after the others have taken over its partitions. In a share group, other members get the records that it
+     * had acquired.
      *
-     * @param member its {@code client.id}, its {@code group.instance.id} or the id that the broker gave it
-     * @throws IllegalArgumentException when the group has no such member
+     * @param member its {@code client.id}, {@code group.instance.id} or member id
+     * @throws IllegalArgumentException if the group has no such member
      */
     public void expel(String member) {
         if (lock.call(() -> coordinator.expel(id, member)) == 0) {
@@ -123,7 +124,9 @@ public final class MockGroup {
         return lock.call(check::finish);
     }
 
-    /** The offset that the group has committed for a partition: that of the next record; empty when there is none. */
+    /**
+     * Returns the committed offset of a partition, which is that of the next record to read; empty if there is none.
+     */
     public OptionalLong committed(String topic, int partition) {
         return now().stream()
                 .flatMap(group ->
@@ -133,10 +136,10 @@ public final class MockGroup {
     }
 
     /**
-     * Waits until the group has committed an offset for a partition, or a later one.
+     * Waits until the group has committed at least the given offset for a partition.
      *
-     * @param offset that of the next record, which is 3 after three records
-     * @throws AssertionError when it has not in time
+     * @param offset the offset of the next record to read, so 3 after three records
+     * @throws AssertionError if the timeout expires first
      */
     public void awaitCommitted(String topic, int partition, long offset, Duration limit) {
         if (!exchanges.await(() -> committed(topic, partition).orElse(-1) >= offset, limit)) {
@@ -145,7 +148,7 @@ public final class MockGroup {
         }
     }
 
-    /** The records of a topic that members of a share group have had, by partition and offset. */
+    /** Returns the records of a topic that were delivered to this share group, ordered by partition and offset. */
     public List<MockDelivery> deliveries(String topic) {
         return lock.call(() -> coordinator.shared(id, topic)).entrySet().stream()
                 .flatMap(partition -> partition.getValue().stream()
@@ -158,9 +161,9 @@ public final class MockGroup {
     }
 
     /**
-     * Waits until members of a share group have accepted so many records of a topic, and returns all that they have had.
+     * Waits until this share group has accepted at least {@code count} records of a topic, and returns all deliveries.
      *
-     * @throws AssertionError when there are fewer in time
+     * @throws AssertionError if the timeout expires first
      */
     public List<MockDelivery> awaitAccepted(String topic, int count, Duration limit) {
         if (!exchanges.await(() -> accepted(topic) >= count, limit)) {

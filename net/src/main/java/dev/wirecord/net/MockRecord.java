@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record in a topic of a {@link MockBroker}.
  *
- * @param partition the partition that it is in
+ * @param partition the record's partition
  * @param record the record with its bytes and headers
  */
 public record MockRecord(int partition, Record record) {
 
-    /** Its offset in the partition. */
+    /** Returns the record's offset in its partition. */
     public long offset() {
         return record.offset();
     }
 
-    /** Its key as text in UTF-8; null when it has none. */
+    /** Returns the key decoded as UTF-8, or null if there is none. */
     @SuppressWarnings("NullAway") // with an annotation here, programs on the module path would need JSpecify
     public String key() {
         return text(record.key());
     }
 
-    /** Its value as text in UTF-8; null when it has none. */
+    /** Returns the value decoded as UTF-8, or null for a tombstone. */
     @SuppressWarnings("NullAway") // as above
     public String value() {
         return text(record.value());
@@ -34,7 +34,7 @@ public record MockRecord(int partition, Record record) {
         return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes).toString();
     }
 
-    /** Where it is and what it says, such as {@code "0@17 key=value"}. */
+    /** Returns partition, offset, key and value, such as {@code "0@17 key=value"}. */
     @Override
     public String toString() {
         return partition + "@" + offset() + " " + key() + "=" + value();

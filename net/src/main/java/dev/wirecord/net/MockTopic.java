@@ -27,7 +27,7 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic of a {@link MockBroker}, for a test that puts records into it or reads what was produced, without a client.
+ * A topic of a {@link MockBroker}, for writing and reading records without a client.
  *
  * <pre>{@code
  * kafka.topic("orders").produce("17", "two apples");
@@ -56,7 +56,7 @@ public final class MockTopic {
         this.exchanges = exchanges;
     }
 
-    /** Its name. */
+    /** Returns the topic name. */
     public String name() {
         return name;
     }
@@ -64,17 +64,17 @@ public final class MockTopic {
     /**
      * Creates the topic.
      *
-     * @throws IllegalArgumentException when there is one of that name
+     * @throws IllegalArgumentException if it already exists
      */
     public MockTopic create(int partitions) {
         return create(partitions, Map.of());
     }
 
     /**
-     * Creates the topic.
+     * Creates the topic with configs.
      *
-     * @param options its configuration, such as {@code cleanup.policy}, as far as it is not the default
-     * @throws IllegalArgumentException when there is one of that name, or the configuration is wrong
+     * @param options the topic configs that override the defaults, such as {@code cleanup.policy}
+     * @throws IllegalArgumentException if the topic already exists, or a config is invalid
      */
     public MockTopic create(int partitions, Map<String, String> options) {
         // The map may be user code, so it is read before taking the lock.
@@ -83,7 +83,7 @@ public final class MockTopic {
         return this;
     }
 
-    /** Whether it exists. Adding records creates it, too. */
+    /** Returns whether the topic exists. Adding records also creates it. */
     public boolean exists() {
         return lock.call(() -> topics.find(name).isPresent());
     }
@@ -167,9 +167,9 @@ public final class MockTopic {
     }
 
     /**
-     * Adds a batch to a partition, with the timestamps, headers and compression that it has.
+     * Adds a batch to a partition, keeping its timestamps, headers and compression.
      *
-     * @throws IllegalArgumentException when the topic does not have that partition, or a broker would not accept the batch
+     * @throws IllegalArgumentException if the partition does not exist, or a broker would reject the batch
      */
     public MockTopic add(int partition, Records batch) {
         return append(batch, partitions -> partition);
@@ -204,9 +204,10 @@ public final class MockTopic {
     }
 
     /**
-     * What consumers get that read only committed records, by partition and offset; nothing when there is no such topic.
+     * Returns the records visible with {@code isolation.level=read_committed}, ordered by partition and offset; empty
+     * if the topic does not exist.
      *
-     * @throws dev.wirecord.error.MissingLibraryException when records are compressed and the library is missing
+     * @throws dev.wirecord.error.MissingLibraryException if the library for the records' compression type is missing
      */
     public List<MockRecord> records() {
         List<Slice> snapshots = lock.call(() -> topics.find(name).map(Topic::partitions).orElse(List.of()).stream()
@@ -222,9 +223,9 @@ public final class MockTopic {
     }
 
     /**
-     * Waits until clients have produced so many records, and returns all that there are.
+     * Waits until the topic has at least {@code count} records, and returns all of them.
      *
-     * @throws AssertionError when there are fewer in time
+     * @throws AssertionError if the timeout expires first
      */
     public List<MockRecord> await(int count, Duration limit) {
         if (!exchanges.await(() -> records().size() >= count, limit)) {
@@ -233,15 +234,15 @@ public final class MockTopic {
         return records();
     }
 
-    /** The id of the broker that leads a partition; -1 when none of those that have it runs. */
+    /** Returns the broker id of a partition's leader, or -1 if none of its replicas is running. */
     public int leader(int partition) {
         return lock.call(() -> partition(require(), partition).leader().broker());
     }
 
     /**
-     * Makes another broker the leader of a partition. Clients that ask the old one get NOT_LEADER_OR_FOLLOWER.
+     * Makes another broker the leader of a partition. Requests to the previous leader get NOT_LEADER_OR_FOLLOWER.
      *
-     * @throws IllegalArgumentException when there is no such partition, or the broker does not have it
+     * @throws IllegalArgumentException if the partition does not exist, or the broker is not one of its replicas
      */
     public void moveLeader(int partition, int broker) {
         lock.run(() -> partition(require(), partition).moveTo(broker));

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 
 /**
- * A broker behind a {@link KafkaProxy}, which can be made to fail as a whole. Its port stays the same, whatever happens to it.
+ * A broker behind a {@link KafkaProxy}, for injecting broker failures. Its port on the proxy never changes.
  *
  * <pre>{@code
  * proxy.broker(2).refuse();
@@ -13,7 +13,7 @@ import java.time.Duration;
  * proxy.broker(2).restore();
  * }</pre>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class ProxiedBroker {
 
@@ -23,30 +23,30 @@ public final class ProxiedBroker {
         this.port = port;
     }
 
-    /** Where clients reach the broker, through the proxy. */
+    /** Returns the broker's address on the proxy. */
     public String address() {
         return port.endpoint().toString();
     }
 
-    /** Refuses connections, and breaks those that are open. */
+    /** Refuses new connections, and closes the open ones. */
     public void refuse() {
         port.close();
     }
 
-    /** Takes connections and requests, and says nothing any more. What was held back goes on when it is restored. */
+    /** Accepts connections and requests, but stops responding. Held traffic is forwarded after {@link #restore}. */
     public void silence() {
         port.listen(true, Duration.ZERO);
     }
 
-    /** Lets each request wait, and those after it on the same connection with it. */
+    /** Delays each request, and with it the later requests on the same connection. */
     public void slowDown(Duration newDelay) {
         port.listen(false, newDelay);
     }
 
     /**
-     * Lets the broker work as it does without a proxy.
+     * Ends all injected faults of this broker.
      *
-     * @throws UncheckedIOException when somebody else has taken its port meanwhile
+     * @throws UncheckedIOException if another socket has bound its port in the meantime
      */
     public void restore() {
         port.listen(false, Duration.ZERO);

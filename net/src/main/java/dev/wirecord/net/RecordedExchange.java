@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A request and what the client was answered. Both are decoded when they are asked for. Secrets are hidden, and so are the
- * values of records, unless they are asked for with {@link #withRecordValues}.
+ * A request and the response that the client got, both decoded on demand. Secrets are masked, and so are record values
+ * except after {@link #withRecordValues}.
  *
- * @param <Q> the record of the request
- * @param <R> the record of its response
+ * @param <Q> the request record
+ * @param <R> the response record
  */
 public final class RecordedExchange<Q, R> {
 
@@ -36,34 +36,34 @@ public final class RecordedExchange<Q, R> {
         this.redactor = redactor;
     }
 
-    /** The API, its version and the request's number. */
+    /** Returns the API key, API version and correlation id. */
     public RequestId id() {
         return exchange.id();
     }
 
-    /** The address of the client. */
+    /** Returns the client's address. */
     public String client() {
         return exchange.client();
     }
 
-    /** When the request arrived. */
+    /** Returns the time at which the request arrived. */
     public Instant time() {
         return exchange.time();
     }
 
-    /** How long it took from the request to its answer; empty without an answer. */
+    /** Returns the time from request to response; empty if there is no response. */
     public Optional<Duration> latency() {
         log.awaitWrite(exchange);
         return exchange.latency();
     }
 
     /**
-     * The request.
+     * Decodes the request.
      *
-     * @throws dev.wirecord.error.KafkaCodecException when it cannot be read
-     * @throws IllegalStateException for a token of SASL, which is no request
+     * @throws dev.wirecord.error.KafkaCodecException if it cannot be decoded
+     * @throws IllegalStateException if this exchange is a raw SASL token
      */
-    @SuppressWarnings("unchecked") // an exchange is found by the record of its request
+    @SuppressWarnings("unchecked") // exchanges are selected by their request type
     public Q request() {
         if (exchange.isToken()) {
             throw new IllegalStateException("This exchange is a raw SASL token and has no request body.");
@@ -72,10 +72,10 @@ public final class RecordedExchange<Q, R> {
     }
 
     /**
-     * The response.
+     * Decodes the response.
      *
-     * @return nothing when the client got none, because the connection broke, or it wanted none
-     * @throws dev.wirecord.error.KafkaCodecException when it cannot be read
+     * @return empty if the connection closed first, or the request expects no response
+     * @throws dev.wirecord.error.KafkaCodecException if it cannot be decoded
      */
     @SuppressWarnings("unchecked") // the response has the API key of the request
     public Optional<R> response() {
@@ -87,13 +87,13 @@ public final class RecordedExchange<Q, R> {
                                 .body());
     }
 
-    /** The errors that the client was told of, those of single partitions and the like included. */
+    /** Returns all errors in the response, including nested ones such as those of partitions. */
     public Set<KafkaError> errors() {
         log.awaitWrite(exchange);
         return ErrorCodes.in(registry, exchange);
     }
 
-    /** The same exchange with what its records say. */
+    /** Returns this exchange with its record values unmasked. */
     public RecordedExchange<Q, R> withRecordValues() {
         return new RecordedExchange<>(exchange, registry, redactor.withRecordValues(), log);
     }
@@ -102,7 +102,7 @@ public final class RecordedExchange<Q, R> {
         return new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
     }
 
-    /** The name of the API; its number when the registry does not have it. */
+    /** Returns the API name, or the API key if the registry does not know it. */
     String api() {
         int apiKey = id().apiKey();
         return exchange.isToken()
@@ -110,7 +110,10 @@ public final class RecordedExchange<Q, R> {
                 : registry.api(apiKey).map(api -> api.name()).orElse("API " + apiKey);
     }
 
-    /** One line, such as {@code "Produce v13 from 127.0.0.1:50112: NOT_LEADER_OR_FOLLOWER after 3 ms"}. */
+    /**
+     * Returns a one-line summary, such as {@code "Produce v13 from 127.0.0.1:50112: NOT_LEADER_OR_FOLLOWER after 3
+     * ms"}.
+     */
     @Override
     public String toString() {
         String description = api() + (exchange.isToken() ? "" : " v" + id().apiVersion()) + " from " + client();

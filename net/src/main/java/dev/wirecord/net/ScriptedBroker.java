@@ -7,26 +7,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What clients take for a broker, and whose answers go by rules. A test that is written for it runs with a {@link KafkaServer},
- * and with a real cluster behind a {@link KafkaProxy}.
+ * A Kafka endpoint whose responses can be scripted with rules. A test written against this interface runs with a
+ * {@link KafkaServer}, a {@link MockBroker}, or a real cluster behind a {@link KafkaProxy}.
  */
 public interface ScriptedBroker extends AutoCloseable {
 
-    /** Where clients start, as {@code bootstrap.servers} takes it. */
+    /** Returns the bootstrap address, for {@code bootstrap.servers}. */
     String address();
 
-    /** The rules for all connections. */
+    /** Returns the rules, which apply to all connections. */
     Rules rules();
 
-    /** What clients asked, and what they were answered. */
+    /** Returns the history of requests and responses. */
     Exchanges exchanges();
 
-    /** Begins a rule for the requests of one type, over all connections. */
+    /** Starts a rule for one request type, over all connections. */
     default <Q extends KafkaRequest<R>, R> Rule<Q, R> on(Class<Q> request) {
         return rules().on(request);
     }
 
-    /** Begins a rule for the requests of one type, whose record does not name its response. */
+    /** Starts a rule for a request record that does not declare its response type. */
     default <Q, R> Rule<Q, R> on(Class<Q> request, Class<R> response) {
         return rules().on(request, response);
     }
@@ -41,29 +41,30 @@ public interface ScriptedBroker extends AutoCloseable {
     }
 
     /**
-     * Waits until all rules have applied, for clients that work in the background.
+     * Waits until all rules have applied, for clients that run in the background.
      *
-     * @throws AssertionError naming the rules that did not apply in time, or one in which an assertion failed
+     * @throws AssertionError naming the rules that did not apply within the timeout, or one in which an assertion
+     *     failed
      */
     default void verify(Duration limit) {
         rules().verify(limit);
     }
 
     /**
-     * Waits until a request of one type has been answered. {@link Exchanges} can wait for more special ones.
+     * Waits until a request of the given type has its response. {@link Exchanges} can also wait with a condition.
      *
-     * @throws AssertionError when there is none in time
+     * @throws AssertionError if there is none within the timeout
      */
     default <Q extends KafkaRequest<R>, R> RecordedExchange<Q, R> await(Class<Q> request, Duration limit) {
         return exchanges().await(request, limit);
     }
 
-    /** Records what clients say from now on, without their secrets. {@link Exchanges#record} says more. */
+    /** Records the traffic from now on, with secrets redacted; see {@link Exchanges#record}. */
     default void record(Path file) {
         exchanges().record(file);
     }
 
-    /** Removes all rules and forgets all exchanges. Connections stay. */
+    /** Removes all rules and clears the exchanges. Connections stay open. */
     default void reset() {
         rules().reset();
         exchanges().clear();

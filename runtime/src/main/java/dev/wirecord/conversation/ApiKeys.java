@@ -1,8 +1,8 @@
 package dev.wirecord.conversation;
 
 /**
- * The keys of the APIs that Kafka 4.4 has, by the names of their messages: {@code LIST_OFFSETS} is the key of {@code
- * ListOffsetsRequest} and {@code ListOffsetsResponse}.
+ * The API keys of Kafka 4.4, named after their messages: {@code LIST_OFFSETS} is the key of {@code ListOffsetsRequest}
+ * and {@code ListOffsetsResponse}.
  */
 public final class ApiKeys {
 

@@ -3,20 +3,20 @@ package dev.wirecord.conversation;
 import java.util.Objects;
 
 /**
- * Where a broker is reached.
+ * The advertised address of a broker.
  *
- * @param nodeId the broker's id; -1 where a response does not say it
- * @param host a name or an address
- * @param port its port
+ * @param nodeId the broker's node id, or -1 if the response does not include it
+ * @param host the host name or IP address
+ * @param port the port
  */
 public record BrokerAddress(int nodeId, String host, int port) {
 
-    /** Requires a host. */
+    /** Rejects a null host. */
     public BrokerAddress {
         Objects.requireNonNull(host, "host");
     }
 
-    /** The same broker at another address. */
+    /** Returns the same broker with another address. */
     public BrokerAddress at(String newHost, int newPort) {
         return new BrokerAddress(nodeId, newHost, newPort);
     }

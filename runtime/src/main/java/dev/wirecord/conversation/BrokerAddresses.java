@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  */
 public final class BrokerAddresses {
 
-    /** The APIs of Kafka's whose responses name brokers or controllers to connect to. */
+    /** The Kafka APIs whose responses contain broker or controller addresses. */
     private static final Set<Integer> APIS = Set.of(
             ApiKeys.PRODUCE,
             ApiKeys.FETCH,
@@ -43,18 +43,18 @@ public final class BrokerAddresses {
     private final UnaryOperator<BrokerAddress> replacement;
 
     /**
-     * Creates a replacement for the addresses of all answers.
+     * Creates a rewriter for the addresses in all responses.
      *
-     * @param registry reads the answers
-     * @param replacement the address that clients get for a broker's own. It is not asked where an answer names nobody, such
-     *     as a coordinator that is not there yet
+     * @param registry provides the response schemas
+     * @param replacement maps a broker's address to the one that clients get. It is not called for a placeholder, such
+     *     as a coordinator that is not available yet
      */
     public BrokerAddresses(CodecRegistry registry, UnaryOperator<BrokerAddress> replacement) {
         this.registry = Objects.requireNonNull(registry, "registry");
         this.replacement = Objects.requireNonNull(replacement, "replacement");
     }
 
-    /** Whether the responses of an API of Kafka's can carry addresses. */
+    /** Returns whether the responses of a Kafka API can contain addresses. */
     public static boolean areIn(int apiKey) {
         return APIS.contains(apiKey);
     }

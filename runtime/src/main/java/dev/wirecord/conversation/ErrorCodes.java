@@ -19,18 +19,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the errors that a response tells of. */
+/** Finds the error codes in a response. */
 public final class ErrorCodes {
 
     private ErrorCodes() {}
 
     /**
-     * The errors in all parts of a response, such as those of single partitions.
+     * Returns the errors in all parts of a response, including those of partitions.
      *
-     * @param response the schema of the response, one of Kafka's or your own
-     * @param values what the response says
-     * @return none when all went well. A code that Kafka 4.4 does not have is {@link KafkaError#UNKNOWN_SERVER_ERROR}, as
-     *     clients take it
+     * @param response the schema of a Kafka or custom response
+     * @param values the field values of the response
+     * @return empty if there is no error. A code that Kafka 4.4 does not define is
+     *     {@link KafkaError#UNKNOWN_SERVER_ERROR}, as in clients
      */
     public static Set<KafkaError> in(MessageSchema response, FieldValues values) {
         Set<KafkaError> found = EnumSet.noneOf(KafkaError.class);
@@ -39,9 +39,9 @@ public final class ErrorCodes {
     }
 
     /**
-     * The errors that a client was told of.
+     * Returns the errors in the response of an exchange.
      *
-     * @return none when all went well, there is no answer, or the registry cannot read it
+     * @return empty if there is no error or no response, or if the registry cannot decode the response
      */
     public static Set<KafkaError> in(CodecRegistry registry, Exchange exchange) {
         Optional<ByteBuffer> answer = exchange.isToken() ? Optional.empty() : exchange.answer();

@@ -22,56 +22,57 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Answers any request with an error: one of Kafka's APIs, or one of your own whose response has an {@code int16} field
- * with a name that ends in {@code ErrorCode}. The code is where clients look for it: at the top of the response, or in its
- * elements, of which there is then one for each topic, partition or group that the request names.
+ * Creates the error response to any request, of a Kafka API or of a custom API whose response has an {@code int16}
+ * field with a name that ends in {@code ErrorCode}. The code is where clients look for it: at the top of the response,
+ * or in its elements, of which there is then one for each topic, partition or group that the request names.
  *
- * <p>A {@link KafkaError} field is an error field whatever its name, and a list or set of them gets the error as its only
- * element. Tagged fields and other enums never get the error. The remaining fields have their defaults; an enum with
- * neither code 0 nor a default has its lowest code, and a sealed interface has case 0.
+ * <p>A {@link KafkaError} field is an error field whatever its name, and a list or set of them gets the error as its
+ * only element. Tagged fields and other enums never get the error. The remaining fields have their defaults; an enum
+ * with neither code 0 nor a default has its lowest code, and a sealed interface has case 0.
  *
- * <p>Clients do not notice every such answer:
+ * <p>Clients do not notice every such response:
  *
  * <ul>
  *   <li>They ignore a Metadata response without brokers. Take one that has them, and {@link #mark} it.
- *   <li>A Fetch request that continues a session does not name all of its partitions. Answer it with {@link
- *       KafkaError#FETCH_SESSION_ID_NOT_FOUND}, which clients only log. They then send a full request, which can fail. For
- *       ShareFetch the error is {@link KafkaError#SHARE_SESSION_NOT_FOUND}.
+ *   <li>A Fetch request that continues a session does not name all of its partitions. Respond with
+ *       {@link KafkaError#FETCH_SESSION_ID_NOT_FOUND}, which clients only log. They then send a full request, which can
+ *       fail. For ShareFetch the error is {@link KafkaError#SHARE_SESSION_NOT_FOUND}.
  * </ul>
  *
- * <p>Immutable and safe for use by many threads.
+ * <p>Immutable and thread-safe.
  */
 public final class ErrorResponses {
 
     private final CodecRegistry registry;
 
-    /** Answers requests of the registry with its responses. */
+    /** Creates a factory for the requests and responses of a registry. */
     public ErrorResponses(CodecRegistry registry) {
         this.registry = Objects.requireNonNull(registry, "registry");
     }
 
     /**
-     * The response to a request that failed.
+     * Creates the error response to a request.
      *
      * @param version the version of the request, which is that of its response
-     * @return a response that can be encoded in that version; empty when it could not carry the error, because that
-     *     belongs into elements and the request names none, or when the request expects no response, as Produce with
+     * @return a response that can be encoded in that version; empty if it cannot carry the error, because the error
+     *     belongs in elements and the request names none, or if the request expects no response, as Produce with
      *     {@code acks=0}. A broker closes the connection then
      * @throws UnknownApiException when the registry lacks the request or its response
-     * @throws UnsupportedVersionException when the API does not have that version, or it cannot carry the request's values
-     * @throws InvalidValueException when the response is built from the request's values and no version can carry them, or
-     *     when a wrapper record or adapter in the response rejects its field's value, such as "" or 0
+     * @throws UnsupportedVersionException when the API does not have that version, or it cannot carry the request's
+     *     values
+     * @throws InvalidValueException when the response is built from the request's values and no version can carry them,
+     *     or when a wrapper record or adapter in the response rejects its field's value, such as "" or 0
      */
-    @SuppressWarnings("unchecked") // the request says which record its response is
+    @SuppressWarnings("unchecked") // the request record declares its response type
     public <R> Optional<R> create(KafkaRequest<R> request, int version, KafkaError error) {
         return (Optional<R>) create((Object) request, version, error);
     }
 
     /**
-     * The response to a request whose record does not name the record of its response; otherwise as {@link
-     * #create(KafkaRequest, int, KafkaError)}.
+     * Creates the error response like {@link #create(KafkaRequest, int, KafkaError)}, for a request record that does
+     * not declare its response type.
      *
-     * @throws IllegalArgumentException when the record is not that of a request
+     * @throws IllegalArgumentException if the record is not a request
      */
     public Optional<Object> create(Object request, int version, KafkaError error) {
         MessageCodec<?> codec = codec(request, MessageType.REQUEST);

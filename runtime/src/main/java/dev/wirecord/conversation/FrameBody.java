@@ -13,21 +13,22 @@ import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 
 /**
- * What a frame says after its header.
+ * The decoded body of a frame.
  *
  * @param message the schema of the body
- * @param start the first byte of the body
- * @param values what the body says
+ * @param start the offset of the body in the frame
+ * @param values the field values of the body
  */
 record FrameBody(MessageSchema message, int start, FieldValues values) {
 
     private static final int SIZE_PREFIX = Integer.BYTES;
 
     /**
-     * Reads a request or a response.
+     * Decodes a request or a response.
      *
      * @param frame the frame with its size prefix, at position 0
-     * @throws dev.wirecord.error.KafkaCodecException when the registry does not know it, or it cannot be read
+     * @throws dev.wirecord.error.KafkaCodecException if the registry lacks the API or version, or the frame is
+     *     malformed
      */
     static FrameBody read(CodecRegistry registry, MessageType type, RequestId id, ByteBuffer frame) {
         MessageSchema message =
@@ -38,7 +39,7 @@ record FrameBody(MessageSchema message, int start, FieldValues values) {
         return new FrameBody(message, start, values);
     }
 
-    /** The frame, with something else in the place of its body. */
+    /** Returns the frame with its body replaced. */
     ByteBuffer with(FieldValues other, int version, ByteBuffer frame) {
         byte[] body = ValueWriter.write(message, version, other);
         return ByteBuffer.allocate(start + body.length)

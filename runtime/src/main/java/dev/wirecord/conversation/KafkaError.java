@@ -213,24 +213,24 @@ public enum KafkaError {
         this.meaning = meaning;
     }
 
-    /** The error with that number; empty for a number that Kafka 4.4 does not use. */
+    /** Returns the error with this code; empty if Kafka 4.4 does not define it. */
     public static Optional<KafkaError> of(int code) {
         // The codes count up from -1 without gaps.
         int index = code - ALL[0].code;
         return index >= 0 && index < ALL.length ? Optional.of(ALL[index]) : Optional.empty();
     }
 
-    /** The number, as responses carry it. */
+    /** Returns the int16 error code. */
     public short code() {
         return code;
     }
 
-    /** Whether clients of Kafka take it for temporary, and repeat the request. */
+    /** Returns whether Kafka clients treat the error as transient and retry the request. */
     public boolean isRetriable() {
         return retriable;
     }
 
-    /** What it means, in a sentence. */
+    /** Returns a one-sentence description of the error. */
     public String meaning() {
         return meaning;
     }

@@ -13,15 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Puts asterisks in the place of what records say. Offsets, keys, times and sizes stay. */
+/** Masks record values and headers with asterisks. Offsets, keys, timestamps and sizes are kept. */
 final class RecordValues {
 
-    /** Offset, size and magic of a batch, and nothing that its records say. */
+    /** The length of a batch's start up to its magic, which contains no record data. */
     private static final int HEAD = 17;
 
     private RecordValues() {}
 
-    /** The same batches, uncompressed. Bytes that cannot be read as batches become asterisks as a whole. */
+    /** Returns the batches masked and uncompressed. Bytes that cannot be parsed as batches are masked entirely. */
     static ByteBuffer hide(ByteBuffer records) {
         try {
             ByteWriter out = new ByteWriter();

@@ -19,11 +19,11 @@ import java.util.Set;
  * Replaces secrets in frames with asterisks, so that the frames can be shown or stored: SASL tokens, SCRAM credentials,
  * delegation tokens, password configs, and record values. Valid frames can still be decoded afterwards.
  *
- * <p>Redaction fails closed. A frame without a valid request header is masked whole, except for its size prefix, and so is its
- * response. An undecodable frame of an API that can carry secrets is masked after its correlation id. Unknown APIs with a valid
- * header stay as they are.
+ * <p>Redaction fails closed. A frame without a valid request header is masked whole, except for its size prefix, and so
+ * is its response. An undecodable frame of an API that can carry secrets is masked after its correlation id. Unknown
+ * APIs with a valid header stay as they are.
  *
- * <p>Immutable and safe for use by many threads.
+ * <p>Immutable and thread-safe.
  */
 public final class Redactor {
 
@@ -36,7 +36,7 @@ public final class Redactor {
     private final CodecRegistry registry;
     private final boolean keepsRecords;
 
-    /** Hides the values and headers of records, too. */
+    /** Creates a redactor that also masks record values and headers. */
     public Redactor(CodecRegistry registry) {
         this(registry, false);
     }
@@ -46,18 +46,18 @@ public final class Redactor {
         this.keepsRecords = keepsRecords;
     }
 
-    /** The same, but records stay as they are. */
+    /** Returns a redactor that keeps record values and headers. */
     public Redactor withRecordValues() {
         return new Redactor(registry, true);
     }
 
-    /** The frame of the request without secrets. */
+    /** Returns the request frame with its secrets masked. */
     public ByteBuffer request(Exchange exchange) {
         ByteBuffer frame = exchange.frame().slice();
         return hasValidHeader(exchange) ? redact(exchange, MessageType.REQUEST, frame) : hideFrom(SIZE_PREFIX, frame);
     }
 
-    /** The frame of the answer without secrets; empty without an answer. */
+    /** Returns the response frame with its secrets masked; empty if there is no response. */
     public Optional<ByteBuffer> answer(Exchange exchange) {
         return exchange.answer()
                 .map(ByteBuffer::slice)

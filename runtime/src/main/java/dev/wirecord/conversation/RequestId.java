@@ -4,12 +4,12 @@ import dev.wirecord.error.MalformedMessageException;
 import java.nio.ByteBuffer;
 
 /**
- * The first numbers of every request, which are the same in all versions of the header. They say what a frame is before
- * anything is decoded, and also where the API is unknown.
+ * The first three fields of a request header, which are the same in all header versions. They identify a frame without
+ * decoding it, even if its API is unknown.
  *
- * @param apiKey the key of the API that is called
- * @param apiVersion the version of the API that is called
- * @param correlationId the number that the response repeats
+ * @param apiKey the API key
+ * @param apiVersion the API version
+ * @param correlationId the correlation id, which the response repeats
  */
 public record RequestId(int apiKey, int apiVersion, int correlationId) {
 
@@ -17,10 +17,10 @@ public record RequestId(int apiKey, int apiVersion, int correlationId) {
     private static final int LENGTH = SIZE_PREFIX + 2 * Short.BYTES + Integer.BYTES;
 
     /**
-     * Looks into the frame of a request, whose position stays.
+     * Reads the id of a request frame without changing the buffer's position.
      *
      * @param frame the frame with its size prefix
-     * @throws MalformedMessageException when the frame is too short for a request
+     * @throws MalformedMessageException if the frame is too short for a request
      */
     public static RequestId peek(ByteBuffer frame) {
         requireBytes(frame, LENGTH, "a request");
@@ -31,10 +31,10 @@ public record RequestId(int apiKey, int apiVersion, int correlationId) {
     }
 
     /**
-     * The correlation id of a response, whose position stays.
+     * Reads the correlation id of a response frame without changing the buffer's position.
      *
      * @param frame the frame with its size prefix
-     * @throws MalformedMessageException when the frame is too short for a response
+     * @throws MalformedMessageException if the frame is too short for a response
      */
     public static int peekResponse(ByteBuffer frame) {
         requireBytes(frame, SIZE_PREFIX + Integer.BYTES, "a response");

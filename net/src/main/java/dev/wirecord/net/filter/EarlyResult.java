@@ -3,7 +3,7 @@ package dev.wirecord.net.filter;
 import dev.wirecord.conversation.KafkaError;
 import org.jspecify.annotations.Nullable;
 
-/** Carries a result that is no record through the stages of a filter, at whose end it becomes a {@link Response}. */
+/** Carries a result that is not a record through the stages of a filter, at whose end it becomes a {@link Response}. */
 final class EarlyResult extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -42,7 +42,7 @@ public final class FilterChain {
         this.codecs = codecs;
     }
 
-    /** Creates a chain with a timeout of 30 seconds and {@linkplain CodecRegistry#load() all codecs that are found}. */
+    /** Creates a chain with a timeout of 30 seconds and the codecs of {@link CodecRegistry#load()}. */
     public static FilterChain of(Filter... filters) {
         return of(List.of(filters));
     }

@@ -30,7 +30,7 @@ final class TypedAdapter<Q, R> implements Filter {
         this.filter = Objects.requireNonNull(filter, "filter");
     }
 
-    /** Checks both records, so that a wrong one fails at start and not after a request has been forwarded. */
+    /** Checks both records, so that an invalid one fails at start and not after a request has been forwarded. */
     void check(CodecRegistry registry) {
         Class<?> actual = registry.response(apiKey(registry)).recordType();
         if (!responseType.isAssignableFrom(actual)) {

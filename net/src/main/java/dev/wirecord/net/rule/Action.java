@@ -6,25 +6,25 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * What a rule does with a request.
+ * The action that a rule takes on a request.
  *
- * @param <Q> the record of the request
- * @param <R> the record of its response
+ * @param <Q> the request record
+ * @param <R> the response record
  */
 public sealed interface Action<Q, R> {
 
-    /** Leaves the request to the broker. */
+    /** Passes the request on to the broker. */
     record Pass<Q, R>() implements Action<Q, R> {}
 
-    /** Answers in the broker's place, which never sees the request; at once or later. */
+    /** Responds instead of the broker, which never sees the request. The response may complete asynchronously. */
     record Answer<Q, R>(Function<? super Q, ? extends CompletionStage<? extends R>> answer) implements Action<Q, R> {}
 
-    /** Lets the broker answer and sends something else. */
+    /** Passes the request on to the broker, and replaces its response. */
     record Change<Q, R>(BiFunction<? super Q, ? super R, ? extends R> change) implements Action<Q, R> {}
 
-    /** Answers with an error in the broker's place. */
+    /** Responds with an error instead of the broker. */
     record Fail<Q, R>(KafkaError error) implements Action<Q, R> {}
 
-    /** Breaks the connection. */
+    /** Closes the connection. */
     record Disconnect<Q, R>(Moment moment) implements Action<Q, R> {}
 }

@@ -3,18 +3,18 @@ package dev.wirecord.net.rule;
 import java.time.Duration;
 
 /**
- * What the rules say about one request.
+ * The result of evaluating a rule for one request.
  *
- * @param delay how long the request waits before anything else happens
- * @param action what happens then
- * @param <Q> the record of the request
- * @param <R> the record of its response
+ * @param delay the delay before the action
+ * @param action the action to take
+ * @param <Q> the request record
+ * @param <R> the response record
  */
 public record Decision<Q, R>(Duration delay, Action<Q, R> action) {
 
     private static final Decision<?, ?> PASS = new Decision<>(Duration.ZERO, new Action.Pass<>());
 
-    /** What happens where no rule applies: nothing. */
+    /** Returns the decision for a request that no rule applies to: pass it on without delay. */
     @SuppressWarnings("unchecked") // it holds neither a request nor a response
     public static <Q, R> Decision<Q, R> pass() {
         return (Decision<Q, R>) PASS;

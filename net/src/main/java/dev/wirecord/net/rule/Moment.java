@@ -1,11 +1,11 @@
 package dev.wirecord.net.rule;
 
-/** When a connection breaks, seen from a request. */
+/** The point in the handling of a request at which its connection is closed. */
 public enum Moment {
-    /** Before the broker sees the request: nothing has happened. */
+    /** Before the broker sees the request, which therefore has no effect. */
     BEFORE_HANDLING,
-    /** After the broker has handled the request: it has happened, and the client does not know. */
+    /** After the broker has handled the request: it takes effect, but the response is lost. */
     AFTER_HANDLING,
-    /** In the middle of the answer. */
+    /** In the middle of the response, so that the client gets a truncated frame. */
     INSIDE_ANSWER
 }

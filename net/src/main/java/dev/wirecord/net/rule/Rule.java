@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One rule: which requests it is for, and what it does with them. It is active from its first action on. Newer rules take
+ * Selects requests, and responds to them or injects a fault. A rule becomes active with its first action. Newer rules take
  * precedence over older ones.
  *
  * <pre>{@code
@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  * on(FetchRequest.class).where(fetch -> fetch.maxWaitMs() > 100).delay(Duration.ofSeconds(2));
  * }</pre>
  *
- * @param <Q> the record of the request
- * @param <R> the record of its response
+ * @param <Q> the request record
+ * @param <R> the response record
  */
 public final class Rule<Q, R> {
 
     /**
      * Changes a response, for {@link #changeWithContext}.
      *
-     * @param <Q> the record of the request
-     * @param <R> the record of its response
+     * @param <Q> the request record
+     * @param <R> the response record
      */
     @FunctionalInterface
     public interface ResponseChange<Q, R> {
@@ -110,17 +110,17 @@ public final class Rule<Q, R> {
     }
 
     /**
-     * Applies to one call alone. Counted are the requests that meet the conditions, over all connections and whatever other
-     * rules do with them.
+     * Restricts the rule to one call. Calls are the requests that meet the conditions, counted over all connections and
+     * regardless of other rules.
      *
-     * @param call the number of the call, from 1
+     * @param call the call number, starting at 1
      */
     public Rule<Q, R> onCall(int call) {
         requirePositive(call, "call");
         return select(() -> selection.onCall(call));
     }
 
-    /** Applies to that many calls, beginning with the first, or with the one that {@link #onCall} names. */
+    /** Restricts the rule to this many calls, starting with the first, or with the one set by {@link #onCall}. */
     public Rule<Q, R> times(int newTimes) {
         requirePositive(newTimes, "times");
         return select(() -> selection.times(newTimes));
@@ -162,7 +162,7 @@ public final class Rule<Q, R> {
         }
     }
 
-    /** Lets the requests wait before they are handled, and those after them on the same connection with them. */
+    /** Delays the requests before they are handled, and with them the later requests on the same connection. */
     public Rule<Q, R> delay(Duration newDelay) {
         synchronized (rules) {
             delay = newDelay;
@@ -170,14 +170,14 @@ public final class Rule<Q, R> {
         }
     }
 
-    /** Answers the requests in the broker's place. */
+    /** Responds with the handler's result instead of passing the request to the broker. */
     public Rule<Q, R> answer(Function<? super Q, ? extends R> answer) {
         return answerLater(request -> CompletableFuture.completedFuture(answer.apply(request)));
     }
 
     /**
-     * Answers the requests in the broker's place when the answers are there. Clients get answers in the order of their
-     * requests, so later ones wait.
+     * Responds asynchronously instead of passing the request to the broker. Responses are sent in request order, so
+     * later ones wait for the stage.
      */
     public Rule<Q, R> answerLater(Function<? super Q, ? extends CompletionStage<? extends R>> answer) {
         return respond((request, context) -> answer.apply(request));
@@ -200,7 +200,7 @@ public final class Rule<Q, R> {
                 watch(() -> answer.apply(request, context)).whenComplete((response, error) -> noteAssertion(error))));
     }
 
-    /** Changes the broker's answers. */
+    /** Replaces the broker's response with the function's result. */
     public Rule<Q, R> change(BiFunction<? super Q, ? super R, ? extends R> change) {
         return act(context -> new Action.Change<>((request, response) -> watch(() -> change.apply(request, response))));
     }
@@ -211,7 +211,7 @@ public final class Rule<Q, R> {
                 (request, response) -> watch(() -> change.apply(request, response, context.get()))));
     }
 
-    /** Answers the requests with an error. Where an answer cannot carry one, the connection closes. */
+    /** Responds with an error. If no response can carry the error, the connection closes. */
     public Rule<Q, R> fail(KafkaError error) {
         return act(context -> selection.failure(error, false));
     }
@@ -225,7 +225,7 @@ public final class Rule<Q, R> {
         return act(context -> selection.failure(error, true));
     }
 
-    /** Breaks the connection. */
+    /** Closes the connection at the given point. */
     public Rule<Q, R> disconnect(Moment moment) {
         return act(context -> new Action.Disconnect<>(moment));
     }
@@ -337,7 +337,7 @@ public final class Rule<Q, R> {
                 });
     }
 
-    /** The rule as it was written, and how many requests it has seen. */
+    /** Returns the rule's selectors and actions, and the number of requests that it has seen. */
     @Override
     public String toString() {
         return type.getSimpleName() + selection;

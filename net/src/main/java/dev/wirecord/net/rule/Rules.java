@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** All rules of one proxy, server or mock. Safe for use by many threads. */
+/** All rules of one proxy, server or mock. Thread-safe. */
 public final class Rules {
 
     /** A request from a caller other than a mock, proxy or server. */
@@ -31,7 +31,7 @@ public final class Rules {
         }
     }
 
-    /** The newest first. */
+    /** Newest first. */
     private final List<Rule<?, ?>> rules = new CopyOnWriteArrayList<>();
 
     /** Held while conditions run, so that all rules of a type count its requests in the same order. */
@@ -40,20 +40,20 @@ public final class Rules {
     /** One per condition object, which rules of several types can share. */
     private final IdentityHashMap<Object, Object> conditionLocks = new IdentityHashMap<>();
 
-    /** Asked for with every request, so it is made when rules come and go. */
+    /** Read for every request, so it is recomputed only when the rules change. */
     private volatile Set<Class<?>> types = Set.of();
 
     private final AtomicInteger resets = new AtomicInteger();
 
-    /** No rules. */
+    /** Creates an empty rule set. */
     public Rules() {}
 
-    /** Begins a rule for the requests of one type. */
+    /** Starts a rule for one request type. */
     public <Q extends KafkaRequest<R>, R> Rule<Q, R> on(Class<Q> request) {
         return new Rule<>(this, request);
     }
 
-    /** Begins a rule for the requests of one type, whose record does not name its response. */
+    /** Starts a rule for a request record that does not declare its response type. */
     public <Q, R> Rule<Q, R> on(Class<Q> request, Class<R> response) {
         return new Rule<>(this, request);
     }
@@ -67,14 +67,15 @@ public final class Rules {
         return conditionLocks.computeIfAbsent(condition, any -> new Object());
     }
 
-    /** The requests that any rule is for: all others need not be decoded. */
+    /** Returns the request types that have rules. Other requests need not be decoded. */
     public Set<Class<?>> types() {
         return types;
     }
 
     /**
-     * What the rules that are for a request do with it, the newest first. Every rule counts the request; one applies when its
-     * decision is taken from the iterator. A rule that needs a context fails: use {@link #decideWithContext} for those.
+     * Returns the decisions of the rules that match a request, newest first. Every rule counts the request; one applies
+     * when its decision is taken from the iterator. A rule that needs a context fails: use {@link #decideWithContext}
+     * for those.
      */
     public Iterator<Decision<Object, Object>> decide(Object request) {
         return evaluate(request, () -> {
@@ -126,7 +127,7 @@ public final class Rules {
         };
     }
 
-    /** Answers with what a rule has thrown, as a rule does whose answer throws. */
+    /** Treats an exception from a rule's predicate as a failure of its handler. */
     private static Decision<Object, Object> fault(Throwable thrown) {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
@@ -153,9 +154,10 @@ public final class Rules {
     }
 
     /**
-     * Waits until all rules have applied, for clients that work in the background.
+     * Waits until all rules have applied, for clients that run in the background.
      *
-     * @throws AssertionError naming the rules that did not apply in time, or one in which an assertion failed
+     * @throws AssertionError naming the rules that did not apply within the timeout, or one in which an assertion
+     *     failed
      */
     public synchronized void verify(Duration limit) {
         boolean isDecided = Monitors.await(
@@ -184,7 +186,7 @@ public final class Rules {
                 .toList();
     }
 
-    /** Takes all rules back. */
+    /** Removes all rules. */
     public synchronized void reset() {
         rules.clear();
         resets.incrementAndGet();

@@ -1,17 +1,25 @@
 package dev.wirecord.net.sasl;
 
-/** What all mechanisms ask of a user name and a password. */
+/** Validates user names and passwords for all mechanisms. */
 final class Credentials {
 
     private Credentials() {}
 
-    /** @throws IllegalArgumentException when one of them cannot travel; it does not say what the password is */
+    /**
+     * Validates credentials.
+     *
+     * @throws IllegalArgumentException if SASL cannot transmit one of them; the message never contains the password
+     */
     static void require(String user, String password) {
         requireText("user name", user);
         requireText("password", password);
     }
 
-    /** @throws IllegalArgumentException when Kafka does not take the user name for SCRAM */
+    /**
+     * Validates a user name for SCRAM.
+     *
+     * @throws IllegalArgumentException if Kafka would reject it
+     */
     static void requireAscii(String user) {
         if (!user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new IllegalArgumentException(

@@ -15,7 +15,7 @@ import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** SCRAM as Kafka has it: passwords as they are, and limits for the iterations. */
+/** A SCRAM client that follows Kafka: passwords are not normalized, and the iteration count is bounded. */
 final class KafkaScramClient extends ClientMechanism {
 
     private static final int CHALLENGE_PARTS = 3;
@@ -59,9 +59,9 @@ final class KafkaScramClient extends ClientMechanism {
         }
     }
 
-    /** The library's client is there from here on, as it takes a salted password only at its start. */
+    /** Creates the library's client only after the challenge, because it takes the salted password at construction. */
     private ScramClient start(String challenge) throws ScramException, SaslException {
-        // Where assertions are on, the library would end in an AssertionError.
+        // With assertions enabled, the library would throw an AssertionError.
         if (challenge.split(",", -1).length < CHALLENGE_PARTS) {
             throw new ScramParseException("expected a nonce, a salt and an iteration count");
         }

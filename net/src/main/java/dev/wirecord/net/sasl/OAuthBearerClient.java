@@ -11,10 +11,10 @@ import javax.security.sasl.AuthenticationException;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** RFC 7628. */
+/** The OAUTHBEARER client (RFC 7628). */
 final class OAuthBearerClient extends ClientMechanism implements DeferredSaslFailure {
 
-    /** RFC 6750. */
+    /** The bearer token syntax of RFC 6750. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
 
     private static final Pattern REASON = Pattern.compile("\"(status|scope)\"\\s*:\\s*\"([^\"\\p{Cntrl}]+)\"");

@@ -2,7 +2,7 @@ package dev.wirecord.net.sasl;
 
 import java.nio.charset.StandardCharsets;
 
-/** RFC 4616. The JDK's own client is there only if the installed security providers have it. */
+/** The PLAIN client (RFC 4616). The JDK's own is available only with certain security providers. */
 final class PlainClient extends ClientMechanism {
 
     private final String user;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.security.sasl.SaslException;
 
-/** RFC 4616: an authorization id, a user name and a password, with a NUL between them. */
+/** The PLAIN server (RFC 4616). A message is an authorization id, a user name and a password, separated by NUL. */
 final class PlainServer extends ServerMechanism {
 
     private static final int PARTS = 3;

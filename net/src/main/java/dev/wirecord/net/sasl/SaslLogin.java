@@ -10,10 +10,9 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /**
- * What a client logs in with. Each login has a {@link SaslClient} of its own, as a connection logs in again when the broker
- * ends its session.
+ * A client's SASL mechanism and credentials. Each authentication gets a new {@link SaslClient}, because a connection re-authenticates before its session expires.
  *
- * <p>A lambda takes any other mechanism, such as Kerberos:
+ * <p>A lambda can provide any other mechanism, such as Kerberos:
  *
  * <pre>{@code
  * SaslLogin login = host -> Sasl.createSaslClient(new String[] {"GSSAPI"}, null, "kafka", host, Map.of(), null);
@@ -23,17 +22,17 @@ import javax.security.sasl.SaslException;
 public interface SaslLogin {
 
     /**
-     * A client for one login, from its first token on.
+     * Creates the client for one authentication.
      *
-     * @param host the broker's name or address, as the connection was told it, without the port
-     * @throws SaslException when there is nothing to log in with
+     * @param host the broker's host name or IP address as given to the connection, without the port
+     * @throws SaslException if no credentials are available
      */
     SaslClient newClient(String host) throws SaslException;
 
     /**
-     * PLAIN: the broker is sent the password itself, so use it with TLS.
+     * Authenticates with PLAIN. It sends the password itself, so use it with TLS.
      *
-     * @throws IllegalArgumentException when user or password is empty or has a NUL, which no broker accepts
+     * @throws IllegalArgumentException if the user name or password is empty or contains NUL, which no broker accepts
      */
     static SaslLogin plain(String user, String password) {
         Credentials.require(user, password);
@@ -41,19 +40,19 @@ public interface SaslLogin {
     }
 
     /**
-     * SCRAM-SHA-256: both sides prove that they know the password, and neither sends it.
+     * Authenticates with SCRAM-SHA-256. Both sides prove that they know the password without sending it.
      *
-     * @throws IllegalArgumentException when user or password is empty or has a NUL, or the user name is not printable ASCII,
-     *     to which Kafka limits it
+     * @throws IllegalArgumentException if the user name or password is empty or contains NUL, or the user name is not
+     *     printable ASCII, as Kafka requires
      */
     static SaslLogin scramSha256(String user, String password) {
         return scram(ScramMechanism.SCRAM_SHA_256, user, password);
     }
 
     /**
-     * SCRAM-SHA-512, otherwise like {@link #scramSha256}.
+     * Authenticates with SCRAM-SHA-512.
      *
-     * @throws IllegalArgumentException as there
+     * @throws IllegalArgumentException as {@link #scramSha256} does
      */
     static SaslLogin scramSha512(String user, String password) {
         return scram(ScramMechanism.SCRAM_SHA_512, user, password);

@@ -1,6 +1,9 @@
 package dev.wirecord.net.sasl;
 
-/** What a server stores instead of a password, for one user and one SCRAM mechanism (RFC 5802, section 3). Immutable. */
+/**
+ * The keys that a server stores instead of a password, for one user and one SCRAM mechanism (RFC 5802, section 3).
+ * Immutable.
+ */
 public final class ScramCredential {
     private static final int SHA_256_BYTES = 32;
     private static final int SHA_512_BYTES = 64;

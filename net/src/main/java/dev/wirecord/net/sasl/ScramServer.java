@@ -13,8 +13,9 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RFC 5802 for a server, without channel binding. The library has the formulas and the server's messages. It cannot read a
- * client's: it escapes user names once more, and has nothing for the last one.
+ * The SCRAM server (RFC 5802), without channel binding. The library provides the formulas and the server's messages.
+ * Client messages are parsed here, because it escapes user names a second time and cannot parse the
+ * client-final-message.
  */
 final class ScramServer extends ServerMechanism {
 
@@ -34,7 +35,7 @@ final class ScramServer extends ServerMechanism {
     private ScramStore.@Nullable Entry entry;
     /** The first message of each side, with which the signed AuthMessage begins. */
     private String firstMessages = "";
-    /** What precedes the nonce in the client-final-message. */
+    /** The prefix of the client-final-message, up to the nonce. */
     private String binding = "";
 
     private String nonce = "";

@@ -1,6 +1,6 @@
 /**
- * Who a client is, as SASL has it. {@link dev.wirecord.net.sasl.SaslLogin} is what a client logs in with, and {@link
- * dev.wirecord.net.sasl.SaslUsers} are those whom a server lets in.
+ * SASL authentication. {@link dev.wirecord.net.sasl.SaslLogin} has a client's mechanism and credentials, and
+ * {@link dev.wirecord.net.sasl.SaslUsers} has the credentials that a server accepts.
  */
 @NullMarked
 package dev.wirecord.net.sasl;
