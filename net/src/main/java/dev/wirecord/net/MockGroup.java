@@ -84,8 +84,8 @@ public final class MockGroup {
      */
     public void expel(String member) {
         if (lock.call(() -> coordinator.expel(id, member)) == 0) {
-            throw new IllegalArgumentException(
-                    "member must be one of the members " + members() + " of group \"" + id + "\", but was \"" + member + "\"");
+            throw new IllegalArgumentException("member must be one of the members " + members() + " of group \"" + id
+                    + "\", but was \"" + member + "\"");
         }
     }
 
@@ -144,7 +144,10 @@ public final class MockGroup {
     public void awaitCommitted(String topic, int partition, long offset, Duration limit) {
         if (!exchanges.await(() -> committed(topic, partition).orElse(-1) >= offset, limit)) {
             OptionalLong last = committed(topic, partition);
-            throw new AssertionError("Expected group \"" + id + "\" to commit offset " + offset + " for " + topic + "-" + partition + " within " + Deadline.seconds(limit) + ", but " + (last.isEmpty() ? "it has no committed offset" : "the committed offset is " + last.getAsLong()) + ".");
+            throw new AssertionError("Expected group \"" + id + "\" to commit offset " + offset + " for " + topic + "-"
+                    + partition + " within " + Deadline.seconds(limit) + ", but "
+                    + (last.isEmpty() ? "it has no committed offset" : "the committed offset is " + last.getAsLong())
+                    + ".");
         }
     }
 
@@ -167,7 +170,9 @@ public final class MockGroup {
      */
     public List<MockDelivery> awaitAccepted(String topic, int count, Duration limit) {
         if (!exchanges.await(() -> accepted(topic) >= count, limit)) {
-            throw new AssertionError("Expected group \"" + id + "\" to accept " + count + " records of topic \"" + topic + "\" within " + Deadline.seconds(limit) + ", but it accepted " + accepted(topic) + ": " + deliveries(topic));
+            throw new AssertionError("Expected group \"" + id + "\" to accept " + count + " records of topic \"" + topic
+                    + "\" within " + Deadline.seconds(limit) + ", but it accepted " + accepted(topic) + ": "
+                    + deliveries(topic));
         }
         return deliveries(topic);
     }

@@ -187,12 +187,15 @@ public final class MockTopic {
     }
 
     private Topic require() {
-        return topics.find(name).orElseThrow(() -> new IllegalArgumentException("Topic \"" + name + "\" does not exist."));
+        return topics.find(name)
+                .orElseThrow(() -> new IllegalArgumentException("Topic \"" + name + "\" does not exist."));
     }
 
     private static Partition partition(Topic topic, int partition) {
         return topic.partition(partition)
-                .orElseThrow(() -> new IllegalArgumentException("partition must be from 0 to " + (topic.partitions().size() - 1) + " for topic \"" + topic.name() + "\", but was " + partition));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "partition must be from 0 to " + (topic.partitions().size() - 1) + " for topic \""
+                                + topic.name() + "\", but was " + partition));
     }
 
     private static void accept(Runnable change) {
@@ -229,7 +232,8 @@ public final class MockTopic {
      */
     public List<MockRecord> await(int count, Duration limit) {
         if (!exchanges.await(() -> records().size() >= count, limit)) {
-            throw new AssertionError("Expected " + count + " records in topic \"" + name + "\" within " + Deadline.seconds(limit) + ", but found " + records().size() + ".");
+            throw new AssertionError("Expected " + count + " records in topic \"" + name + "\" within "
+                    + Deadline.seconds(limit) + ", but found " + records().size() + ".");
         }
         return records();
     }

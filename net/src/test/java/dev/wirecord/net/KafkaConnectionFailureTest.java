@@ -245,7 +245,8 @@ class KafkaConnectionFailureTest {
         }
         try (StubBroker stub = StubBroker.start(StubBroker.Peer::read)) {
             assertNeedsTls(
-                    lost(stub, "it was closed before the first response (does the listener require TLS?)"), refusal(stub));
+                    lost(stub, "it was closed before the first response (does the listener require TLS?)"),
+                    refusal(stub));
         }
     }
 

@@ -252,7 +252,7 @@ class MockBrokerTest {
         assertThrows(IllegalArgumentException.class, () -> topic.add("a", "x".repeat(1000)));
         assertFalse(kafka.topic("other").exists());
         AssertionError few = assertThrows(AssertionError.class, () -> topic.await(4, Duration.ofMillis(10)));
-        assertTrue(String.valueOf(few.getMessage()).contains("has 3 records"), few.getMessage());
+        assertTrue(String.valueOf(few.getMessage()).contains("but found 3."), few.getMessage());
     }
 
     @Test

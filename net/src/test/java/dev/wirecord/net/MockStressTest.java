@@ -224,12 +224,13 @@ class MockStressTest {
 
         private void joinAndExpel() {
             send(MockRequests.joinConsumerGroup(name, name, anyTopic()));
-            tolerate("member must be one of the members", () -> kafka.group(name).expel(name));
+            tolerate(
+                    "member must be one of the members", () -> kafka.group(name).expel(name));
             assertEquals(List.of(), kafka.group(name).members());
         }
 
         private void moveLeader() {
-            tolerate("no topic", () -> kafka.topic(ORDERS).moveLeader(0, anyBroker()));
+            tolerate("does not exist", () -> kafka.topic(ORDERS).moveLeader(0, anyBroker()));
         }
 
         /** Allows the one failure that another worker can cause by resetting the cluster. */

@@ -91,7 +91,8 @@ public final class NegotiatedVersions {
 
     private <T> VersionChoice<T> choice(MessageCodec<T> codec) {
         if (codec.type() != MessageType.REQUEST) {
-            throw new IllegalArgumentException(codec.name() + " is not a request; versions are negotiated for requests only");
+            throw new IllegalArgumentException(
+                    codec.name() + " is not a request; versions are negotiated for requests only");
         }
         Versions common = common(codec.apiKey());
         if (common.isNone()) {

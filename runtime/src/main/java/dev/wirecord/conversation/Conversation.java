@@ -92,13 +92,20 @@ public final class Conversation {
     public synchronized Exchange request(ByteBuffer frame) {
         FrameKind kind = tokens.next(frame);
         if (kind == FrameKind.TOKEN) {
-            Exchange token = new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
+            Exchange token =
+                    new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
             open.add(token);
             return token;
         }
         RequestId id = RequestId.peek(frame);
         Exchange exchange = new Exchange(
-                client, broker.get(), id, frame, kind, id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame), clock.instant());
+                client,
+                broker.get(),
+                id,
+                frame,
+                kind,
+                id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame),
+                clock.instant());
         if (exchange.expectsResponse()) {
             open.add(exchange);
         }

@@ -30,7 +30,14 @@ public final class Exchange {
     private final Instant time;
     private volatile @Nullable Answer answer;
 
-    Exchange(String client, String broker, RequestId id, ByteBuffer frame, FrameKind kind, boolean expectsResponse, Instant time) {
+    Exchange(
+            String client,
+            String broker,
+            RequestId id,
+            ByteBuffer frame,
+            FrameKind kind,
+            boolean expectsResponse,
+            Instant time) {
         this.client = client;
         this.broker = broker;
         this.time = time;

@@ -37,8 +37,7 @@ public enum KafkaError {
             19, true, "Nothing was written, because too few replicas are in sync for the topic's min.insync.replicas."),
     NOT_ENOUGH_REPLICAS_AFTER_APPEND(
             20, true, "The records were written, but too few replicas were in sync to confirm them."),
-    INVALID_REQUIRED_ACKS(
-            21, false, "The producer's acks must be 0, 1 or all (-1)."),
+    INVALID_REQUIRED_ACKS(21, false, "The producer's acks must be 0, 1 or all (-1)."),
     ILLEGAL_GENERATION(22, false, "The member refers to a stale generation of the group."),
     INCONSISTENT_GROUP_PROTOCOL(
             23, false, "The member and the rest of the group have no assignment strategy in common, or it named none."),
@@ -46,8 +45,7 @@ public enum KafkaError {
     UNKNOWN_MEMBER_ID(
             25, false, "The group has no member with this id; it may have been removed for not sending heartbeats."),
     INVALID_SESSION_TIMEOUT(26, false, "The session timeout is shorter or longer than the broker allows."),
-    REBALANCE_IN_PROGRESS(
-            27, false, "The group is rebalancing, and every member must rejoin."),
+    REBALANCE_IN_PROGRESS(27, false, "The group is rebalancing, and every member must rejoin."),
     INVALID_COMMIT_OFFSET_SIZE(28, false, "The committed offsets do not fit into one record of the offsets topic."),
     TOPIC_AUTHORIZATION_FAILED(29, false, "The user has no permission for this operation on the topic."),
     GROUP_AUTHORIZATION_FAILED(30, false, "The user has no permission for this operation on the group."),
@@ -127,9 +125,7 @@ public enum KafkaError {
             85, false, "No replicas of the partition are being moved, so there is nothing to cancel."),
     GROUP_SUBSCRIBED_TO_TOPIC(86, false, "The group still reads the topic, so its offsets cannot be deleted."),
     INVALID_RECORD(
-            87,
-            false,
-            "A record failed the broker's validation, for example for a missing key in a compacted topic."),
+            87, false, "A record failed the broker's validation, for example for a missing key in a compacted topic."),
     UNSTABLE_OFFSET_COMMIT(88, true, "A transaction that commits offsets of the partition has not ended yet."),
     THROTTLING_QUOTA_EXCEEDED(
             89, true, "The client has created or deleted more partitions than its quota allows for now."),
@@ -160,10 +156,7 @@ public enum KafkaError {
     NEW_LEADER_ELECTED(108, false, "The partition was changed as requested, which made another replica its leader."),
     OFFSET_MOVED_TO_TIERED_STORAGE(
             109, false, "These records are no longer on the leader's disk, only in remote storage."),
-    FENCED_MEMBER_EPOCH(
-            110,
-            false,
-            "The member was fenced, and must give up its partitions and rejoin."),
+    FENCED_MEMBER_EPOCH(110, false, "The member was fenced, and must give up its partitions and rejoin."),
     UNRELEASED_INSTANCE_ID(111, false, "Another member still uses this group.instance.id and has to leave first."),
     UNSUPPORTED_ASSIGNOR(112, false, "The group's coordinator does not support the requested assignor."),
     STALE_MEMBER_EPOCH(113, false, "The member's epoch has changed; the next heartbeat tells it the new one."),

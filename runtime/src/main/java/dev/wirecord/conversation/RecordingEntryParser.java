@@ -61,7 +61,8 @@ final class RecordingEntryParser {
         String client = readAddress("client address", 2 * Integer.BYTES + brokerPrefix);
         ByteBuffer request = ByteBuffer.wrap(readField("request", readInt(), Integer.BYTES + brokerPrefix));
         int responseLength = readInt();
-        ByteBuffer response = responseLength == -1 ? null : ByteBuffer.wrap(readField("response", responseLength, brokerPrefix));
+        ByteBuffer response =
+                responseLength == -1 ? null : ByteBuffer.wrap(readField("response", responseLength, brokerPrefix));
         String broker = hasBroker ? readAddress("broker address", 0) : "";
         if (consumed < end && isAtNextEntry(time)) {
             throw corrupt("entry length " + length + " overlaps the next entry");

@@ -48,7 +48,8 @@ public final class RecordingReader implements Closeable {
         version = beginning[beginning.length - 1] & 0xff;
         if (version < 1 || version > RecordingFormat.VERSION) {
             throw new MalformedMessageException(
-                    "unsupported recording format " + version + ": this release reads formats 1 to " + RecordingFormat.VERSION + "; upgrade Wirecord",
+                    "unsupported recording format " + version + ": this release reads formats 1 to "
+                            + RecordingFormat.VERSION + "; upgrade Wirecord",
                     0,
                     beginning.length);
         }

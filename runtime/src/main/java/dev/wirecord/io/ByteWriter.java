@@ -73,7 +73,8 @@ public final class ByteWriter extends Output {
      */
     public void truncate(int newPosition) {
         if (newPosition < 0 || newPosition > position()) {
-            throw new IllegalArgumentException("newPosition must be from 0 to " + position() + ", but was " + newPosition);
+            throw new IllegalArgumentException(
+                    "newPosition must be from 0 to " + position() + ", but was " + newPosition);
         }
         position = payloads == null ? newPosition : payloads.truncate(newPosition);
     }

@@ -23,10 +23,13 @@ public record ReadLimits(int maxFrameBytes, int maxArrayElements, int maxTaggedF
     /** Rejects negative limits, and frames larger than an array can be. */
     public ReadLimits {
         if (maxFrameBytes < 0 || maxArrayElements < 0 || maxTaggedFields < 0) {
-            throw new IllegalArgumentException("maxFrameBytes, maxArrayElements and maxTaggedFields must not be negative, but were " + maxFrameBytes + ", " + maxArrayElements + " and " + maxTaggedFields);
+            throw new IllegalArgumentException(
+                    "maxFrameBytes, maxArrayElements and maxTaggedFields must not be negative, but were "
+                            + maxFrameBytes + ", " + maxArrayElements + " and " + maxTaggedFields);
         }
         if (maxFrameBytes > LARGEST_FRAME) {
-            throw new IllegalArgumentException("maxFrameBytes must be at most " + LARGEST_FRAME + ", but was " + maxFrameBytes);
+            throw new IllegalArgumentException(
+                    "maxFrameBytes must be at most " + LARGEST_FRAME + ", but was " + maxFrameBytes);
         }
     }
 

@@ -209,7 +209,8 @@ abstract sealed class BatchSettings permits RecordBatchBuilder {
         }
         long delta = lastOffset - baseOffset;
         if (delta < recordsDelta || delta > Integer.MAX_VALUE) {
-            throw new InvalidValueException("last offset must be at least " + (baseOffset + recordsDelta) + " and at most " + Integer.MAX_VALUE + " above the base offset, but was " + lastOffset);
+            throw new InvalidValueException("last offset must be at least " + (baseOffset + recordsDelta)
+                    + " and at most " + Integer.MAX_VALUE + " above the base offset, but was " + lastOffset);
         }
         return (int) delta;
     }

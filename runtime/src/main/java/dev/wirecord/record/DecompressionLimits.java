@@ -28,7 +28,8 @@ public record DecompressionLimits(int maxBytes, int maxRatio) {
     /** Rejects negative limits. */
     public DecompressionLimits {
         if (maxBytes < 0 || maxRatio < 0) {
-            throw new IllegalArgumentException("maxBytes and maxRatio must not be negative, but were " + maxBytes + " and " + maxRatio);
+            throw new IllegalArgumentException(
+                    "maxBytes and maxRatio must not be negative, but were " + maxBytes + " and " + maxRatio);
         }
     }
 

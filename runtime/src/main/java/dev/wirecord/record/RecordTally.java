@@ -46,7 +46,8 @@ abstract sealed class RecordTally permits RecordBuffer {
     }
 
     private InvalidValueException misplaced(long delta) {
-        return new InvalidValueException("offset delta must be from " + nextDelta() + " to " + Integer.MAX_VALUE + ", but was " + delta);
+        return new InvalidValueException(
+                "offset delta must be from " + nextDelta() + " to " + Integer.MAX_VALUE + ", but was " + delta);
     }
 
     /** How many records there are. */

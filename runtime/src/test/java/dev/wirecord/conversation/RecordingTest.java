@@ -34,7 +34,8 @@ class RecordingTest {
             + "00000047 02 0000000069b2c3d4 075bcd15 000000000016e360 0000000e 3132372e302e302e313a35303030"
             + "0000000e 0000000a000c000000000001ffff 0000000a 00000006000000010000";
 
-    private final Conversation conversation = new Conversation("127.0.0.1:5000", () -> "kafka-1:9092", InstantSource.system());
+    private final Conversation conversation =
+            new Conversation("127.0.0.1:5000", () -> "kafka-1:9092", InstantSource.system());
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
     @Test
@@ -137,7 +138,9 @@ class RecordingTest {
         byte[] later = hex(FORMAT_1);
         later[RecordingFormat.beginning().length - 1] = 3;
         MalformedMessageException refusal = assertThrows(MalformedMessageException.class, () -> read(later));
-        assertTrue(refusal.toString().contains("unsupported recording format 3: this release reads formats 1 to 2"), refusal::toString);
+        assertTrue(
+                refusal.toString().contains("unsupported recording format 3: this release reads formats 1 to 2"),
+                refusal::toString);
         assertThrows(
                 MalformedMessageException.class, () -> read(frame(REQUEST, 1).array()));
         byte[] damaged = hex(FORMAT_1);

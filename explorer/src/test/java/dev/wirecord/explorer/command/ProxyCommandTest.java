@@ -150,7 +150,10 @@ class ProxyCommandTest {
                     .err()
                     .contains("wirecord: Cannot listen on localhost:" + port));
         }
-        assertTrue(Run.of("proxy", "localhost").expect(2).err().contains("address must be host:port, such as \"localhost:9092\", but was \"localhost\""));
+        assertTrue(Run.of("proxy", "localhost")
+                .expect(2)
+                .err()
+                .contains("address must be host:port, such as \"localhost:9092\", but was \"localhost\""));
         assertTrue(Run.of("proxy", "localhost:9092", "--only", "Produse")
                 .expect(2)
                 .err()

@@ -121,7 +121,8 @@ class SendFailureTest {
         assertTrue(Run.of("send", "localhost", "Metadata")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: address must be host:port, such as \"localhost:9092\", but was \"localhost\"\n"));
+                .startsWith(
+                        "wirecord: address must be host:port, such as \"localhost:9092\", but was \"localhost\"\n"));
         assertTrue(Run.of("send", "localhost:9092", "Metadata", "--timeout", "0")
                 .expect(2)
                 .err()

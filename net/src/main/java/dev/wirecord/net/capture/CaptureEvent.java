@@ -59,7 +59,14 @@ public final class CaptureEvent {
     private final long bytes;
     private final OptionalInt correlationId;
 
-    CaptureEvent(Kind kind, Instant time, String client, String broker, String detail, long bytes, OptionalInt correlationId) {
+    CaptureEvent(
+            Kind kind,
+            Instant time,
+            String client,
+            String broker,
+            String detail,
+            long bytes,
+            OptionalInt correlationId) {
         this.kind = kind;
         this.time = time;
         this.client = client;

@@ -33,7 +33,8 @@ public final class CaptureLosses {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (encrypted > 0) {
-            warnings.add((encrypted == 1 ? "1 connection uses" : encrypted + " connections use") + " TLS and cannot be decoded.");
+            warnings.add((encrypted == 1 ? "1 connection uses" : encrypted + " connections use")
+                    + " TLS and cannot be decoded.");
         }
         if (missing > 0) {
             warnings.add(missing + " bytes of Kafka traffic are missing, because packets were lost or truncated.");

@@ -122,7 +122,18 @@ public final class CaptureReader implements Closeable {
             before.end();
         }
         CapturedConnection connection = connections.computeIfAbsent(
-                sides, any -> new CapturedConnection(segment, registry, losses, exchange -> ready.add(CaptureEvent.of(exchange.answer().isPresent() ? CaptureEvent.Kind.RESPONDED : exchange.expectsResponse() ? CaptureEvent.Kind.END_OF_CAPTURE : CaptureEvent.Kind.NO_RESPONSE_EXPECTED, exchange))));
+                sides,
+                any -> new CapturedConnection(
+                        segment,
+                        registry,
+                        losses,
+                        exchange -> ready.add(CaptureEvent.of(
+                                exchange.answer().isPresent()
+                                        ? CaptureEvent.Kind.RESPONDED
+                                        : exchange.expectsResponse()
+                                                ? CaptureEvent.Kind.END_OF_CAPTURE
+                                                : CaptureEvent.Kind.NO_RESPONSE_EXPECTED,
+                                exchange))));
         if (connection.take(segment)) {
             connections.remove(sides);
             connection.end();

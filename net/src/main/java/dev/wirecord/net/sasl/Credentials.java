@@ -22,8 +22,7 @@ final class Credentials {
      */
     static void requireAscii(String user) {
         if (!user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            throw new IllegalArgumentException(
-                    "user name must be printable ASCII, as Kafka requires for SCRAM");
+            throw new IllegalArgumentException("user name must be printable ASCII, as Kafka requires for SCRAM");
         }
     }
 

@@ -55,7 +55,8 @@ final class KafkaScramClient extends ClientMechanism {
         } catch (ScramServerErrorException e) {
             throw new AuthenticationException("The broker rejected the authentication: " + e.getServerError(), e);
         } catch (ScramException | IllegalArgumentException e) {
-            throw new SaslException("The broker's response is not a valid " + mechanism.getName() + " message: " + e.getMessage(), e);
+            throw new SaslException(
+                    "The broker's response is not a valid " + mechanism.getName() + " message: " + e.getMessage(), e);
         }
     }
 
@@ -68,7 +69,9 @@ final class KafkaScramClient extends ClientMechanism {
         ServerFirstMessage first = ServerFirstMessage.parseFrom(challenge, nonce);
         int iterations = first.getIterationCount();
         if (iterations < SaltedPassword.LEAST_ITERATIONS || iterations > SaltedPassword.MOST_ITERATIONS) {
-            throw new SaslException("The broker's " + mechanism.getName() + " iteration count must be from " + SaltedPassword.LEAST_ITERATIONS + " to " + SaltedPassword.MOST_ITERATIONS + ", but was " + iterations + ".");
+            throw new SaslException("The broker's " + mechanism.getName() + " iteration count must be from "
+                    + SaltedPassword.LEAST_ITERATIONS + " to " + SaltedPassword.MOST_ITERATIONS + ", but was "
+                    + iterations + ".");
         }
         byte[] salt = Base64.getDecoder().decode(first.getSalt());
         ScramClient client = ScramClient.builder()

@@ -86,8 +86,7 @@ final class OAuthBearerClient extends ClientMechanism implements DeferredSaslFai
             throw new SaslException("The token supplier failed: " + e.getMessage(), e);
         }
         if (value == null || !TOKEN.matcher(value).matches()) {
-            throw new SaslException(
-                    "The token supplier returned an invalid bearer token.");
+            throw new SaslException("The token supplier returned an invalid bearer token.");
         }
         return value;
     }

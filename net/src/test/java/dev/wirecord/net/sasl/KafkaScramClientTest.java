@@ -77,7 +77,9 @@ class KafkaScramClientTest {
     void iterationsThatAreNoNumberAreRefused(String iterations) throws Exception {
         SaslClient client = greeted();
         SaslException refusal = assertThrows(SaslException.class, () -> say(client, challenge(iterations)));
-        assertTrue(refusal.toString().contains("The broker's response is not a valid SCRAM-SHA-256 message: "), refusal.toString());
+        assertTrue(
+                refusal.toString().contains("The broker's response is not a valid SCRAM-SHA-256 message: "),
+                refusal.toString());
     }
 
     private static SaslClient greeted() throws SaslException {

@@ -84,9 +84,7 @@ class OAuthBearerClientTest {
     void whatIsNoTokenIsNotSent(String token) throws Exception {
         SaslClient client = SaslLogin.oauthBearer(() -> token).newClient("localhost");
         SaslException refusal = assertThrows(SaslException.class, () -> client.evaluateChallenge(new byte[0]));
-        assertEquals(
-                "The token supplier returned an invalid bearer token.",
-                refusal.getMessage());
+        assertEquals("The token supplier returned an invalid bearer token.", refusal.getMessage());
     }
 
     @Test

@@ -120,8 +120,10 @@ class SaslUsersTest {
     void namesAndPasswordsAreChecked() {
         assertEquals("user name must not be empty", refusal("", "secret"));
         assertEquals("password must not be empty", refusal("alice", ""));
-        assertEquals("user name must not contain a NUL character, which SASL does not allow", refusal("al\0ice", "secret"));
-        assertEquals("password must not contain a NUL character, which SASL does not allow", refusal("alice", "sec\0ret"));
+        assertEquals(
+                "user name must not contain a NUL character, which SASL does not allow", refusal("al\0ice", "secret"));
+        assertEquals(
+                "password must not contain a NUL character, which SASL does not allow", refusal("alice", "sec\0ret"));
     }
 
     private static @Nullable String refusal(String user, String password) {

@@ -100,8 +100,7 @@ public enum Problem implements ProblemType {
     NULLABLE_UNSAID(
             Kind.WARNING,
             "%s may be null in versions %s, but its type is non-null in this @NullMarked scope. Write `%s %1$s`."),
-    NULLABLE_IDLE(
-            Kind.NOTE, "%s is never null in any version, but its type is nullable. Remove `@Nullable`%s."),
+    NULLABLE_IDLE(Kind.NOTE, "%s is never null in any version, but its type is nullable. Remove `@Nullable`%s."),
     DEFAULT_UNREADABLE("\"%s\" is not a default for %s: %s. "
             + "Restore the released default, or for a new field correct or remove `defaultValue`."),
     /** A note, so that existing builds keep passing: such a default works wherever it is not written. */
@@ -119,7 +118,8 @@ public enum Problem implements ProblemType {
             "%s holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField."),
     STRAY_FIELD("@KafkaField works only on components of records, and %s is a %s. Move it to a component."),
 
-    SCHEMA_FOLDER_UNNAMED("No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
+    SCHEMA_FOLDER_UNNAMED(
+            "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
     SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or name another."),
     SCHEMA_RESOURCE_MISSING("%s is not on the class path. Add what contains it, or name another resource."),
     SCHEMA_FILE_NAME("The file has a text file extension, but schemas are read from .json files. Rename or remove it."),

@@ -81,7 +81,8 @@ public final class ClientHandshake {
             response = fetchVersions(Math.min(theirs, newest));
         }
         if (response.errorCode() != KafkaError.NONE.code()) {
-            throw new IOException("The ApiVersions request to " + broker + " failed: " + describe(response.errorCode()));
+            throw new IOException(
+                    "The ApiVersions request to " + broker + " failed: " + describe(response.errorCode()));
         }
         return ranges(response);
     }
@@ -115,7 +116,8 @@ public final class ClientHandshake {
         SaslClient client = sasl.newClient(broker.host());
         if (client == null) {
             // Sasl.createSaslClient returns null for an unknown mechanism.
-            throw new SaslException("Cannot create a SASL client for " + broker + ": no security provider of this JVM supports the mechanism with these properties.");
+            throw new SaslException("Cannot create a SASL client for " + broker
+                    + ": no security provider of this JVM supports the mechanism with these properties.");
         }
         try {
             return authenticate(client, brokerVersions);
@@ -152,7 +154,8 @@ public final class ClientHandshake {
             token = client.isComplete() ? null : client.evaluateChallenge(bytes(response.authBytes()));
         }
         if (!client.isComplete()) {
-            throw new SaslException(broker + " ended the authentication before the " + client.getMechanismName() + " exchange was complete.");
+            throw new SaslException(broker + " ended the authentication before the " + client.getMechanismName()
+                    + " exchange was complete.");
         }
         return session;
     }
@@ -164,8 +167,8 @@ public final class ClientHandshake {
             String offer = response.mechanisms().isEmpty()
                     ? ""
                     : " Enabled mechanisms: " + String.join(", ", response.mechanisms()) + ".";
-            throw new AuthenticationException(
-                    broker + " rejected the SASL mechanism " + mechanism + ": " + describe(response.errorCode()) + offer);
+            throw new AuthenticationException(broker + " rejected the SASL mechanism " + mechanism + ": "
+                    + describe(response.errorCode()) + offer);
         }
     }
 

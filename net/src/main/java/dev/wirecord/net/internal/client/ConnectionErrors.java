@@ -40,7 +40,8 @@ final class ConnectionErrors {
             return lost(closedAfterTlsHandshake());
         }
         // TLS is only a guess here, so the failure itself is no SSLException.
-        SSLException guess = new SSLException("it was closed before the first response (does the listener require TLS?)");
+        SSLException guess =
+                new SSLException("it was closed before the first response (does the listener require TLS?)");
         return new IOException(message(guess), guess);
     }
 

@@ -51,7 +51,12 @@ public final class ClientSocket {
     }
 
     /** Creates a socket whose exchanges name another broker than the local address: a proxy's upstream broker. */
-    public ClientSocket(Transport transport, OptionalInt brokerId, Supplier<String> broker, ConnectionLimits limits, Dispatcher dispatcher)
+    public ClientSocket(
+            Transport transport,
+            OptionalInt brokerId,
+            Supplier<String> broker,
+            ConnectionLimits limits,
+            Dispatcher dispatcher)
             throws IOException {
         this.transport = transport;
         this.limits = limits;

@@ -45,7 +45,11 @@ public final class Request {
     /** Creates a request that a stage sends for this one. Its response returns to that stage, so it is never streamed. */
     Request derive(ByteBuffer frame) {
         Request derived = new Request(
-                new Conversation(exchange.client(), () -> exchange.broker().orElse(""), InstantSource.system()).request(frame), session, frames, origin == null ? this : origin);
+                new Conversation(exchange.client(), () -> exchange.broker().orElse(""), InstantSource.system())
+                        .request(frame),
+                session,
+                frames,
+                origin == null ? this : origin);
         derived.requireWholeResponse();
         return derived;
     }

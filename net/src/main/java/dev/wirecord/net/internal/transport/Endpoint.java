@@ -74,7 +74,8 @@ public record Endpoint(String host, int port) {
     }
 
     private static IllegalArgumentException invalid(String text) {
-        return new IllegalArgumentException("address must be host:port, such as \"localhost:9092\", but was \"" + text + "\"");
+        return new IllegalArgumentException(
+                "address must be host:port, such as \"localhost:9092\", but was \"" + text + "\"");
     }
 
     /** Returns {@code host:port}, with an IPv6 address in brackets. */

@@ -91,11 +91,13 @@ public final class Quotas implements Behaviour {
                         KafkaError.UNSUPPORTED_VERSION, "unsupported quota entity type " + component.entityType());
             }
             if (!types.add(component.entityType())) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate entity type in the filter: " + component.entityType());
+                throw new Refusal(
+                        KafkaError.INVALID_REQUEST, "duplicate entity type in the filter: " + component.entityType());
             }
         }
         if (types.contains(ADDRESS) && types.size() > 1) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "the entity type ip cannot be combined with user or client-id");
+            throw new Refusal(
+                    KafkaError.INVALID_REQUEST, "the entity type ip cannot be combined with user or client-id");
         }
     }
 
@@ -215,7 +217,9 @@ public final class Quotas implements Behaviour {
         if (isNamed && entity.keySet().equals(Set.of(ADDRESS))) {
             for (Optional<String> machine : entity.values()) {
                 if (machine.isPresent() && !MACHINE.matcher(machine.get()).matches()) {
-                    throw new Refusal(KafkaError.INVALID_REQUEST, "ip must be an IP address or host name, but was \"" + machine.get() + "\"");
+                    throw new Refusal(
+                            KafkaError.INVALID_REQUEST,
+                            "ip must be an IP address or host name, but was \"" + machine.get() + "\"");
                 }
             }
             return OF_ADDRESSES;
@@ -225,14 +229,17 @@ public final class Quotas implements Behaviour {
 
     private static double checked(AlterClientQuotasRequest.OpData change, @Nullable Double greatest) {
         if (greatest == null) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "unknown quota key \"" + change.key() + "\" for this entity type");
+            throw new Refusal(
+                    KafkaError.INVALID_REQUEST, "unknown quota key \"" + change.key() + "\" for this entity type");
         }
         double value = change.value();
         boolean isWhole = !greatest.isInfinite();
         if (!(value > 0 && value <= greatest) || (isWhole && value != Math.rint(value))) {
             throw new Refusal(
                     KafkaError.INVALID_REQUEST,
-                    change.key() + " must be a positive " + (isWhole ? "integer of at most " + greatest.longValue() : "number") + ", but was " + value);
+                    change.key() + " must be a positive "
+                            + (isWhole ? "integer of at most " + greatest.longValue() : "number") + ", but was "
+                            + value);
         }
         return value;
     }

@@ -88,7 +88,9 @@ public final class BrokerConfigs implements Configured {
     public Map<String, String> values(String name, Caller caller) {
         if (!name.equals(ALL) && !name.equals(String.valueOf(caller.broker()))) {
             throw new Refusal(
-                    KafkaError.INVALID_REQUEST, "broker id must be that of the receiving broker, " + caller.broker() + ", but was \"" + name + "\"");
+                    KafkaError.INVALID_REQUEST,
+                    "broker id must be that of the receiving broker, " + caller.broker() + ", but was \"" + name
+                            + "\"");
         }
         return changed.getOrDefault(name, Map.of());
     }

@@ -40,7 +40,8 @@ final class Changes {
                 Option option = kind.options().find(change.name());
                 // Kafka does not know which options of groups are lists.
                 if (option.type() != OptionType.LIST || kind.type() == ResourceType.GROUP) {
-                    throw new Refusal(KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + option.name());
+                    throw new Refusal(
+                            KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + option.name());
                 }
                 changed.put(option.name(), alterList(kind.options().value(values, option.name()), change));
             }
@@ -54,7 +55,8 @@ final class Changes {
         switch (change.configOperation()) {
             case APPEND -> elements.addAll(named);
             case SUBTRACT -> elements.removeAll(new LinkedHashSet<>(named));
-            default -> throw new Refusal(KafkaError.INVALID_REQUEST, "unknown config operation " + change.configOperation());
+            default ->
+                throw new Refusal(KafkaError.INVALID_REQUEST, "unknown config operation " + change.configOperation());
         }
         return String.join(",", elements);
     }

@@ -69,8 +69,7 @@ public final class Configs implements Behaviour {
                 .filter(each -> each.type().id() == type)
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
-                        KafkaError.INVALID_REQUEST,
-                        "the mock does not support configs of resource type " + type));
+                        KafkaError.INVALID_REQUEST, "the mock does not support configs of resource type " + type));
     }
 
     private DescribeConfigsResponse describe(DescribeConfigsRequest request, Caller caller) {

@@ -60,7 +60,8 @@ public record Option(
      */
     void require(String value) {
         if (!accepts(value)) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, name + " must be " + expected() + ", but was \"" + value + "\"");
+            throw new Refusal(
+                    KafkaError.INVALID_CONFIG, name + " must be " + expected() + ", but was \"" + value + "\"");
         }
     }
 

@@ -234,7 +234,8 @@ public final class Producing implements Behaviour {
         if (acks == ALL && inSync < required) {
             throw new Refusal(
                     KafkaError.NOT_ENOUGH_REPLICAS,
-                    "the partition has " + inSync + " in-sync replicas, but min.insync.replicas is " + topic.settings().minInSync());
+                    "the partition has " + inSync + " in-sync replicas, but min.insync.replicas is "
+                            + topic.settings().minInSync());
         }
     }
 
@@ -251,7 +252,9 @@ public final class Producing implements Behaviour {
             return;
         }
         if (writer.transactionalId() == null) {
-            throw new Refusal(KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "a transactional batch requires a transactional id in the request");
+            throw new Refusal(
+                    KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+                    "a transactional batch requires a transactional id in the request");
         }
         boolean adds = writer.caller().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
@@ -260,8 +263,10 @@ public final class Producing implements Behaviour {
             throw new Refusal(
                     VersionedErrors.ofVerification(error, writer.caller().version() >= FIRST_WITH_ABORTABLE),
                     error == KafkaError.PRODUCER_FENCED
-                            ? "the producer is fenced: a newer producer uses the transactional id \"" + writer.transactionalId() + "\", or the transaction timed out"
-                            : "the batch is not part of the ongoing transaction of \"" + writer.transactionalId() + "\"");
+                            ? "the producer is fenced: a newer producer uses the transactional id \""
+                                    + writer.transactionalId() + "\", or the transaction timed out"
+                            : "the batch is not part of the ongoing transaction of \"" + writer.transactionalId()
+                                    + "\"");
         }
     }
 

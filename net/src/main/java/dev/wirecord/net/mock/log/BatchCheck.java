@@ -52,7 +52,8 @@ public final class BatchCheck {
         if (batch.sizeInBytes() > settings.maxMessageBytes()) {
             throw new Refusal(
                     KafkaError.MESSAGE_TOO_LARGE,
-                    "batch size must be at most max.message.bytes (" + settings.maxMessageBytes() + "), but was " + batch.sizeInBytes());
+                    "batch size must be at most max.message.bytes (" + settings.maxMessageBytes() + "), but was "
+                            + batch.sizeInBytes());
         }
         if (!batch.isChecksumValid()) {
             throw new Refusal(KafkaError.CORRUPT_MESSAGE, "the batch is corrupt: CRC mismatch");
@@ -71,13 +72,15 @@ public final class BatchCheck {
 
     private static void requireProducer(RecordBatch batch) {
         if (batch.recordCount() <= 0 || batch.lastOffset() - batch.baseOffset() + 1 != batch.recordCount()) {
-            throw invalid("record count must be positive and match the batch's offset range, but was " + batch.recordCount());
+            throw invalid(
+                    "record count must be positive and match the batch's offset range, but was " + batch.recordCount());
         }
         if (batch.isControl()) {
             throw invalid("a producer must not write control records");
         }
         if (batch.producerId() >= 0 && batch.baseSequence() < 0) {
-            throw invalid("base sequence of producer " + batch.producerId() + " must not be negative, but was " + batch.baseSequence());
+            throw invalid("base sequence of producer " + batch.producerId() + " must not be negative, but was "
+                    + batch.baseSequence());
         }
     }
 
@@ -110,9 +113,7 @@ public final class BatchCheck {
             String timestampError = timestampError(batch, cursor.timestamp(), settings, now);
             if (settings.isCompacted() && cursor.keyLength() < 0) {
                 errors.add(new RecordError(
-                        cursor.index(),
-                        KafkaError.INVALID_RECORD,
-                        "records of a compacted topic must have a key"));
+                        cursor.index(), KafkaError.INVALID_RECORD, "records of a compacted topic must have a key"));
             } else if (timestampError != null) {
                 errors.add(new RecordError(cursor.index(), KafkaError.INVALID_TIMESTAMP, timestampError));
             }

@@ -40,10 +40,14 @@ final class ProducerState {
         if (isKnown && batch.baseSequence() != expected) {
             throw new Refusal(
                     KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                    "base sequence of producer " + batch.producerId() + " must be " + expected + ", but was " + batch.baseSequence());
+                    "base sequence of producer " + batch.producerId() + " must be " + expected + ", but was "
+                            + batch.baseSequence());
         }
         if (transactionStart.isPresent() && !batch.isTransactional()) {
-            throw new Refusal(KafkaError.INVALID_TXN_STATE, "producer " + batch.producerId() + " has an ongoing transaction, so its batches must be transactional");
+            throw new Refusal(
+                    KafkaError.INVALID_TXN_STATE,
+                    "producer " + batch.producerId()
+                            + " has an ongoing transaction, so its batches must be transactional");
         }
     }
 

@@ -70,7 +70,8 @@ public final class Partition {
     /** Makes another broker the leader, which has to have the partition. */
     public void moveTo(int broker) {
         if (!replicas.contains(broker)) {
-            throw new IllegalArgumentException("the leader of partition " + index + " must be one of its replicas " + replicas + ", but was " + broker);
+            throw new IllegalArgumentException("the leader of partition " + index + " must be one of its replicas "
+                    + replicas + ", but was " + broker);
         }
         lead(broker);
     }

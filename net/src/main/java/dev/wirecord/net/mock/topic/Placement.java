@@ -56,7 +56,8 @@ public final class Placement {
         if (replicas == 0 || replicas < DEFAULT || replicas > brokers) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICATION_FACTOR,
-                    "replication factor must be from 1 to the number of brokers (" + brokers + "), but was " + replicas);
+                    "replication factor must be from 1 to the number of brokers (" + brokers + "), but was "
+                            + replicas);
         }
         if (count == 0 || count < DEFAULT) {
             throw new Refusal(KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
@@ -88,7 +89,8 @@ public final class Placement {
             if (!isValid) {
                 throw new Refusal(
                         KafkaError.INVALID_REPLICA_ASSIGNMENT,
-                        "replicas must be distinct brokers of " + cluster.brokers() + ", equally many for each partition, but were " + replicas);
+                        "replicas must be distinct brokers of " + cluster.brokers()
+                                + ", equally many for each partition, but were " + replicas);
             }
         }
     }

@@ -110,7 +110,8 @@ public final class Reassignments implements Behaviour {
         if (!mayChangeCount && asked.replicas().size() != partition.replicas().size()) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICATION_FACTOR,
-                    "replication factor must remain " + partition.replicas().size() + ", but was " + asked.replicas().size());
+                    "replication factor must remain " + partition.replicas().size() + ", but was "
+                            + asked.replicas().size());
         }
         topics.place(partition, asked.replicas());
     }

@@ -99,8 +99,7 @@ public final class TopicAdmin implements Behaviour {
             requireWithinLimit(requestedPartitions);
             TopicNames.requireNew(asked.name(), topics);
             if (topics.find(asked.name()).isPresent()) {
-                throw new Refusal(
-                        KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + asked.name() + "\" already exists");
+                throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + asked.name() + "\" already exists");
             }
             Map<String, String> options = options(asked);
             List<List<Integer>> replicas = replicas(asked);
@@ -208,7 +207,8 @@ public final class TopicAdmin implements Behaviour {
         if (chosen.size() != more) {
             throw new Refusal(
                     KafkaError.INVALID_REPLICA_ASSIGNMENT,
-                    "the number of assignments must equal the number of new partitions (" + more + "), but was " + chosen.size());
+                    "the number of assignments must equal the number of new partitions (" + more + "), but was "
+                            + chosen.size());
         }
         placement.require(chosen);
         return chosen;

@@ -135,7 +135,8 @@ public final class TopicMetadata implements Behaviour {
                 request.topics().stream().filter(TopicMetadata::hasId).toList();
         if (caller.version() < FIRST_WITH_TOPIC_IDS
                 && (!byId.isEmpty() || request.topics().stream().anyMatch(topic -> topic.name() == null))) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "this Metadata version requires topic names instead of topic ids");
+            throw new Refusal(
+                    KafkaError.INVALID_REQUEST, "this Metadata version requires topic names instead of topic ids");
         }
         return byId.isEmpty()
                 ? Duplicates.keepLast(request.topics(), MetadataRequestTopic::name)

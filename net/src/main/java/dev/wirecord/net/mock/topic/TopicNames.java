@@ -25,13 +25,15 @@ final class TopicNames {
         if (!isValid(name)) {
             throw new Refusal(
                     KafkaError.INVALID_TOPIC_EXCEPTION,
-                    "topic name must consist of 1 to " + MOST_CHARACTERS + " letters, digits, dots, hyphens and underscores, but was \"" + name + "\"");
+                    "topic name must consist of 1 to " + MOST_CHARACTERS
+                            + " letters, digits, dots, hyphens and underscores, but was \"" + name + "\"");
         }
         for (Topic other : topics.all()) {
             if (!other.name().equals(name) && metric(other.name()).equals(metric(name))) {
                 throw new Refusal(
                         KafkaError.INVALID_TOPIC_EXCEPTION,
-                        "topic \"" + name + "\" collides with \"" + other.name() + "\": the names differ only in dots and underscores");
+                        "topic \"" + name + "\" collides with \"" + other.name()
+                                + "\": the names differ only in dots and underscores");
             }
         }
     }

@@ -123,7 +123,8 @@ public final class ClassicGroup implements Group {
                 : generations.protocolType().equals(request.protocolType()) && roster.understands(request);
         if (!isSame) {
             throw new Refusal(
-                    KafkaError.INCONSISTENT_GROUP_PROTOCOL, "the member's protocols are incompatible with those of the group");
+                    KafkaError.INCONSISTENT_GROUP_PROTOCOL,
+                    "the member's protocols are incompatible with those of the group");
         }
     }
 
@@ -164,7 +165,9 @@ public final class ClassicGroup implements Group {
                 require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId()));
         if (contradicts(request.protocolType(), generations.protocolType())
                 || contradicts(request.protocolName(), generations.protocol())) {
-            throw new Refusal(KafkaError.INCONSISTENT_GROUP_PROTOCOL, "protocol type and name must match those of the generation");
+            throw new Refusal(
+                    KafkaError.INCONSISTENT_GROUP_PROTOCOL,
+                    "protocol type and name must match those of the generation");
         }
         return member;
     }
@@ -181,7 +184,8 @@ public final class ClassicGroup implements Group {
         ClassicMember member = roster.require(client);
         if (client.epoch() != generations.number()) {
             throw new Refusal(
-                    KafkaError.ILLEGAL_GENERATION, "generation id must be " + generations.number() + ", but was " + client.epoch());
+                    KafkaError.ILLEGAL_GENERATION,
+                    "generation id must be " + generations.number() + ", but was " + client.epoch());
         }
         return member;
     }
@@ -264,10 +268,12 @@ public final class ClassicGroup implements Group {
             roster.require(client);
             if (client.epoch() != generations.number()) {
                 throw new Refusal(
-                        KafkaError.ILLEGAL_GENERATION, "generation id must be " + generations.number() + ", but was " + client.epoch());
+                        KafkaError.ILLEGAL_GENERATION,
+                        "generation id must be " + generations.number() + ", but was " + client.epoch());
             }
         } else if (!isTransactional) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "only members can commit offsets while the group is not empty");
+            throw new Refusal(
+                    KafkaError.UNKNOWN_MEMBER_ID, "only members can commit offsets while the group is not empty");
         }
         if (!isTransactional && generations.state() == State.SYNCING) {
             throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is completing a rebalance");
@@ -280,7 +286,8 @@ public final class ClassicGroup implements Group {
     @Override
     public void admitOffsetDeletion() {
         if (!isEmpty() && !ConsumerMetadata.isUsed(generations.protocolType())) {
-            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "the group is not empty and does not use the consumer protocol type");
+            throw new Refusal(
+                    KafkaError.NON_EMPTY_GROUP, "the group is not empty and does not use the consumer protocol type");
         }
     }
 

@@ -50,8 +50,8 @@ final class Roster {
     ClassicMember require(Identity client) {
         Optional<ClassicMember> found =
                 client.instanceId() == null ? find(client.memberId()) : findStatic(client.instanceId());
-        ClassicMember member = found.orElseThrow(
-                () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + client.memberId() + "\" is not in the group"));
+        ClassicMember member = found.orElseThrow(() ->
+                new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + client.memberId() + "\" is not in the group"));
         if (!member.id().equals(client.memberId())) {
             throw new Refusal(
                     KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by member \"" + member.id() + "\"");

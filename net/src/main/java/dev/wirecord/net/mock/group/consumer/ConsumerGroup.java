@@ -240,7 +240,8 @@ public final class ConsumerGroup implements Group {
     private ConsumerMember requireClassic(Identity client) {
         ConsumerMember member = roster.require(client.memberId(), client.instanceId());
         if (member.classic().isEmpty()) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + member.id() + "\" uses another group protocol");
+            throw new Refusal(
+                    KafkaError.UNKNOWN_MEMBER_ID, "member \"" + member.id() + "\" uses another group protocol");
         }
         requireEpoch(member, client.epoch());
         extendSession(member);
@@ -295,7 +296,8 @@ public final class ConsumerGroup implements Group {
                 && owned.filter(member.assigned()::containsAll).isPresent();
         if (request.memberEpoch() != member.epoch() && !hasMissedAnswer) {
             throw new Refusal(
-                    KafkaError.FENCED_MEMBER_EPOCH, "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
+                    KafkaError.FENCED_MEMBER_EPOCH,
+                    "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
         }
         return member;
     }
@@ -413,7 +415,8 @@ public final class ConsumerGroup implements Group {
         }
         ConsumerMember member = roster.require(client.memberId(), null);
         if (!isTransactional && member.classic().isEmpty() && version < FIRST_COMMIT) {
-            throw new Refusal(KafkaError.UNSUPPORTED_VERSION, "members of a consumer group must use OffsetCommit v9 or later");
+            throw new Refusal(
+                    KafkaError.UNSUPPORTED_VERSION, "members of a consumer group must use OffsetCommit v9 or later");
         }
         boolean hasKeptAll = client.epoch() < member.epoch()
                 && partitions.stream().allMatch(partition -> hasSince(member, client.epoch(), partition));

@@ -39,10 +39,11 @@ final class ConsumerRoster {
      */
     ConsumerMember require(String memberId, @Nullable String instanceId) {
         ConsumerMember member = (instanceId == null ? find(memberId) : findStatic(instanceId))
-                .orElseThrow(
-                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
+                .orElseThrow(() ->
+                        new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
         if (!member.id().equals(memberId)) {
-            throw new Refusal(KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by another with the same instance id");
+            throw new Refusal(
+                    KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by another with the same instance id");
         }
         return member;
     }

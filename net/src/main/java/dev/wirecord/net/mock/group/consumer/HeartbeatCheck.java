@@ -26,7 +26,9 @@ public final class HeartbeatCheck {
         refuseIf(
                 request.memberId().isEmpty() && (!isJoining || version >= FIRST_WITH_OWN_IDS),
                 "MemberId must not be empty");
-        refuseIf(request.memberEpoch() < ConsumerMember.AWAY, "MemberEpoch must be at least " + ConsumerMember.AWAY + ", but was " + request.memberEpoch());
+        refuseIf(
+                request.memberEpoch() < ConsumerMember.AWAY,
+                "MemberEpoch must be at least " + ConsumerMember.AWAY + ", but was " + request.memberEpoch());
         refuseIf(
                 request.memberEpoch() == ConsumerMember.AWAY && request.instanceId() == null,
                 "InstanceId must be set if MemberEpoch is " + ConsumerMember.AWAY);
@@ -42,7 +44,8 @@ public final class HeartbeatCheck {
         }
         if (request.serverAssignor() != null && !TargetAssignment.hasAssignor(request.serverAssignor())) {
             throw new Refusal(
-                    KafkaError.UNSUPPORTED_ASSIGNOR, "unsupported server assignor \"" + request.serverAssignor() + "\"");
+                    KafkaError.UNSUPPORTED_ASSIGNOR,
+                    "unsupported server assignor \"" + request.serverAssignor() + "\"");
         }
         if (request.subscribedTopicRegex() != null) {
             requirePattern(request.subscribedTopicRegex());

@@ -24,7 +24,8 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats 
      */
     Groups require(Caller caller, String groupId) {
         if (check(caller, groupId) != KafkaError.NONE) {
-            throw new Refusal(KafkaError.NOT_COORDINATOR, "this broker is not the coordinator of group \"" + groupId + "\"");
+            throw new Refusal(
+                    KafkaError.NOT_COORDINATOR, "this broker is not the coordinator of group \"" + groupId + "\"");
         }
         return groups;
     }

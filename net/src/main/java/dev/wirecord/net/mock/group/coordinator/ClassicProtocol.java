@@ -82,7 +82,10 @@ final class ClassicProtocol implements Handlers {
         Groups groups = access.requireNamed(caller, request.groupId());
         Duration session = Duration.ofMillis(request.sessionTimeoutMs());
         if (session.compareTo(settings.shortestSession()) < 0 || session.compareTo(settings.longestSession()) > 0) {
-            throw new Refusal(KafkaError.INVALID_SESSION_TIMEOUT, "session timeout must be within group.min.session.timeout.ms and group.max.session.timeout.ms, but was " + session);
+            throw new Refusal(
+                    KafkaError.INVALID_SESSION_TIMEOUT,
+                    "session timeout must be within group.min.session.timeout.ms and group.max.session.timeout.ms, but was "
+                            + session);
         }
         Optional<Group> found = groups.find(request.groupId());
         if (found.isPresent() && found.get() instanceof ConsumerGroup group && !group.isEmpty()) {

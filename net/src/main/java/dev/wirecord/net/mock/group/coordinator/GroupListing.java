@@ -68,8 +68,8 @@ final class GroupListing implements Handlers {
         try {
             Groups groups = access.require(caller, groupId);
             Group group = groups.find(groupId)
-                    .orElseThrow(
-                            () -> new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + groupId + "\" does not exist"));
+                    .orElseThrow(() ->
+                            new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + groupId + "\" does not exist"));
             if (!group.isEmpty()) {
                 throw new Refusal(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
             }

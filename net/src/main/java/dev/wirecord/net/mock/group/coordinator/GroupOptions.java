@@ -98,6 +98,9 @@ public final class GroupOptions {
         } catch (DateTimeParseException e) {
             // Refused below, as a negative one is.
         }
-        throw new Refusal(KafkaError.INVALID_CONFIG, OFFSET_RESET + " must be earliest, latest or by_duration:<ISO-8601 duration>, but was \"" + reset + "\"");
+        throw new Refusal(
+                KafkaError.INVALID_CONFIG,
+                OFFSET_RESET + " must be earliest, latest or by_duration:<ISO-8601 duration>, but was \"" + reset
+                        + "\"");
     }
 }

@@ -36,8 +36,8 @@ final class OffsetDeletions implements Handlers {
     private OffsetDeleteResponse delete(OffsetDeleteRequest request, Caller caller) {
         Groups groups = access.requireNamed(caller, request.groupId());
         Group group = groups.find(request.groupId())
-                .orElseThrow(() ->
-                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + request.groupId() + "\" does not exist"));
+                .orElseThrow(() -> new Refusal(
+                        KafkaError.GROUP_ID_NOT_FOUND, "group \"" + request.groupId() + "\" does not exist"));
         group.admitOffsetDeletion();
         GroupOffsets offsets = groups.offsets(request.groupId());
         return new OffsetDeleteResponseBuilder()

@@ -35,7 +35,10 @@ final class ShareProtocol implements Handlers {
                     || request.memberId().isEmpty()
                     || request.memberEpoch() < -1
                     || (request.memberEpoch() == 0 && request.subscribedTopicNames() == null)) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "GroupId and MemberId must not be empty, MemberEpoch must be at least -1," + " and SubscribedTopicNames must be set when joining");
+                throw new Refusal(
+                        KafkaError.INVALID_REQUEST,
+                        "GroupId and MemberId must not be empty, MemberEpoch must be at least -1,"
+                                + " and SubscribedTopicNames must be set when joining");
             }
             Groups groups = access.require(caller, request.groupId());
             return find(groups, request).heartbeat(request, caller);

@@ -120,8 +120,8 @@ public final class ShareGroup implements Group {
 
     private Member require(String memberId) {
         return Optional.ofNullable(members.get(memberId))
-                .orElseThrow(
-                        () -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
+                .orElseThrow(() ->
+                        new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
     }
 
     /** Removes a member without its records, which it can still acknowledge in its share sessions. */
