@@ -1,5 +1,14 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.explorer.input.dump.DumpForm;
+import dev.wirecord.explorer.input.dump.GridForm;
+import dev.wirecord.explorer.input.dump.MemoryForm;
+import dev.wirecord.explorer.input.dump.StreamForm;
+import dev.wirecord.explorer.input.literal.Base64Form;
+import dev.wirecord.explorer.input.literal.HexForm;
+import dev.wirecord.explorer.input.literal.LiteralForm;
+import dev.wirecord.explorer.input.log.LineForm;
+import dev.wirecord.explorer.input.text.BytesForm;
 import java.util.List;
 import java.util.Optional;
 

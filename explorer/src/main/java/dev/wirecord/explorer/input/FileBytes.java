@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.explorer.input.literal.Base64Form;
+import dev.wirecord.explorer.input.text.Letters;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.explorer.input.text.ByteList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -22,27 +22,17 @@ public final class InputException extends RuntimeException {
     }
 
     /** Says what is wrong at an index of a text, by line and column. */
-    static InputException at(String text, int index, String reason) {
+    public static InputException at(String text, int index, String reason) {
         return new InputException(reason, index, text);
     }
 
-    /** Says what is wrong with a line of a dump. */
-    static InputException inLine(DumpRow row, String predicate) {
-        return new InputException("Line " + row.number() + predicate, row.from(), null);
-    }
-
-    /** Says what is wrong with a line that is no line of a dump. */
-    static InputException inLine(TextLines lines, int index, String predicate) {
-        return new InputException("Line " + (index + 1) + predicate, lines.start(index), null);
-    }
-
-    /** Says what the end of a text lacks. */
-    static InputException atEnd(String text, String message) {
-        return new InputException(message, text.length(), null);
+    /** Creates an error whose message already names its position; {@code place} ranks it against those of other forms. */
+    public static InputException at(int place, String message) {
+        return new InputException(message, place, null);
     }
 
     /** How far the text was read before; 0 where nobody says. */
-    int place() {
+    public int place() {
         return place;
     }
 

@@ -1,6 +1,11 @@
 package dev.wirecord.explorer.input;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.input.log.ClientLog;
+import dev.wirecord.explorer.input.log.JsonForm;
+import dev.wirecord.explorer.input.log.JsonTextForm;
+import dev.wirecord.explorer.input.log.ProxyForm;
+import dev.wirecord.explorer.input.text.BytesForm;
 import dev.wirecord.explorer.json.JsonSign;
 import java.util.List;
 import java.util.Optional;

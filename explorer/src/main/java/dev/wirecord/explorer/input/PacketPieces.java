@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.explorer.input.literal.HexForm;
+import dev.wirecord.explorer.input.text.PacketSign;
 import dev.wirecord.net.capture.LoosePackets;
 import java.util.ArrayList;
 import java.util.List;

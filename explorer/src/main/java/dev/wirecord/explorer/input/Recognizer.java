@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.input.detect.ResponseFinder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,2 +1,2 @@
-/** What people have of messages: bytes in any form, packets, and lines of logs; and what such bytes are. */
+/** Entry points for reading bytes in any text form, packets and log lines, and for identifying the messages in them. */
 package dev.wirecord.explorer.input;

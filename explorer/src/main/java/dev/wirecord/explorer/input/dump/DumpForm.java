@@ -1,0 +1,196 @@
+package dev.wirecord.explorer.input.dump;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.wirecord.explorer.input.GivenBytes;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.Piece;
+import dev.wirecord.explorer.input.Speaker;
+import dev.wirecord.explorer.input.text.BytesForm;
+import dev.wirecord.explorer.input.text.TextLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Dumps: lines that begin with an offset, whatever the first one is, with text between them. Bytes of a message may look like offsets,
+ * too, so the first lines have to show that they are some.
+ */
+public final class DumpForm implements BytesForm {
+
+    /** How far into a text a dump may begin. */
+    private static final int LONGEST_HEADING = 1 << 18;
+
+    /** With fewer bytes on a line, numbers of four digits that count up may be bytes, too. */
+    private static final int NARROWEST = 4;
+
+    private static final int SHORTEST_SURE_OFFSET = 6;
+
+    /** A way to read a dump, and what it is called. */
+    private record Reading(RowReader rows, int radix) {}
+
+    @Override
+    public Optional<GivenBytes> read(String text) {
+        TextLines lines = new TextLines(text);
+        int start = start(lines);
+        return start < 0 ? Optional.empty() : Optional.of(read(lines, start));
+    }
+
+    private static GivenBytes read(TextLines lines, int start) {
+        DumpRow first = requireNonNull(DumpRow.of(lines, start));
+        InputException refusal = null;
+        for (Reading reading : readings(first)) {
+            try {
+                List<Piece> pieces = new DumpReader(lines, reading.rows(), reading.radix()).read(start);
+                return new GivenBytes(name(lines, first, reading), withoutSpeaker(pieces), List.of());
+            } catch (InputException e) {
+                refusal = refusal == null || e.place() > refusal.place() ? e : refusal;
+            }
+        }
+        throw refusal != null ? refusal : ofCharacters(first);
+    }
+
+    private static InputException ofCharacters(DumpRow first) {
+        return new InputException(
+                "Line " + first.number()
+                        + " begins like a dump, and has neither numbers nor characters. Use xxd, hexdump -C, or od -A x -t x1.");
+    }
+
+    /** Where one side alone has spoken, nobody says that there are two. */
+    private static List<Piece> withoutSpeaker(List<Piece> pieces) {
+        for (Piece piece : pieces) {
+            if (piece.speaker() == Speaker.OTHER) {
+                return pieces;
+            }
+        }
+        List<Piece> unknown = new ArrayList<>();
+        for (Piece piece : pieces) {
+            unknown.add(Piece.of(piece.bytes()));
+        }
+        return unknown;
+    }
+
+    /** The ways to read a dump by its first line, the likeliest first. */
+    private static List<Reading> readings(DumpRow first) {
+        List<RowReader> rows = new ArrayList<>();
+        HexRow hex = new HexRow(first);
+        List<NumberRows> numbers = first.isMarked() || first.isPrefixed() ? List.of() : NumberRows.of(first);
+        boolean isOfWords = hex.firstGroup() > 1 && !first.isMarked() && !first.isPrefixed();
+        if (!hex.isEmpty() && !isOfWords && !isWide(first)) {
+            rows.add(new HexRows());
+        }
+        rows.addAll(numbers);
+        if (first.isMarked() && NumberRows.BITS.hasBytes(first)) {
+            rows.add(NumberRows.BITS);
+        }
+        if (!hex.isEmpty() && !isOfWords && isWide(first)) {
+            rows.add(new HexRows());
+        }
+        if (rows.isEmpty() && first.hasOddDigits()) {
+            rows.add(new CharacterRows());
+        }
+        List<Reading> readings = new ArrayList<>();
+        for (RowReader each : rows) {
+            for (int radix : first.radixes()) {
+                readings.add(new Reading(each, radix));
+            }
+        }
+        return readings;
+    }
+
+    /** Whether two digits take the room of three, as with the decimal numbers of od. */
+    private static boolean isWide(DumpRow row) {
+        return row.hasOddDigits()
+                && row.text().startsWith("  ", row.from())
+                && !row.text().startsWith("   ", row.from())
+                && row.text().startsWith("  ", Math.min(row.to(), row.from() + 4));
+    }
+
+    private static String name(TextLines lines, DumpRow first, Reading reading) {
+        if (reading.rows() instanceof NumberRows numbers) {
+            boolean isOfHexdump = reading.radix() == 16 && first.hasOddDigits();
+            String program = first.isMarked() ? "xxd" : isOfHexdump ? "hexdump" : "od";
+            return "a dump of " + program + ", in " + numbers.form();
+        }
+        if (reading.rows() instanceof CharacterRows) {
+            return "a dump of " + (reading.radix() == 16 ? "hexdump" : "od") + ", in characters";
+        }
+        if (first.isPrefixed()) {
+            return "a dump of tcpdump";
+        }
+        if (first.isMarked()) {
+            return lines.text().charAt(first.from() - 1) == ':' ? "a dump of xxd" : "a dump of Netty";
+        }
+        boolean isFramed = lines.text().charAt(first.to() - 1) == '|';
+        return first.hasOddDigits() ? "a dump of od" : isFramed ? "a dump of hexdump" : "a hex dump";
+    }
+
+    /** The index of the first line; -1 when there is no dump. */
+    private static int start(TextLines lines) {
+        boolean isBelowRuler = false;
+        for (int i = 0; i < lines.count() && lines.start(i) < LONGEST_HEADING; i++) {
+            if (DumpText.isBorder(lines, i)) {
+                continue;
+            }
+            DumpRow row = DumpRow.of(lines, i);
+            if (row != null && !row.isEnd() && isDump(lines, i, row, isBelowRuler)) {
+                return i;
+            }
+            isBelowRuler = DumpText.isRuler(lines, i);
+            if (!isBelowRuler && DumpText.isHex(lines, i)) {
+                return -1;
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * Whether a line begins with an offset and not with bytes: a colon or bar says so, a zero before single bytes, or the next
+     * offset, which is higher by the bytes between the two.
+     */
+    private static boolean isDump(TextLines lines, int index, DumpRow row, boolean isBelowRuler) {
+        HexRow hex = new HexRow(row);
+        List<NumberRows> numbers = row.isMarked() || row.isPrefixed() ? List.of() : NumberRows.of(row);
+        if (hex.isEmpty() && numbers.isEmpty()) {
+            return row.hasOddDigits() && row.isAtZero();
+        }
+        int following = index + 1;
+        while (following < lines.count() && DumpText.isBorder(lines, following)) {
+            following++;
+        }
+        boolean isLast = following == lines.count();
+        if (row.isCertain() || isBelowRuler || hex.hasText() || (!isLast && DumpText.isRepetition(lines, following))) {
+            return true;
+        }
+        DumpRow next = isLast ? null : DumpRow.of(lines, following);
+        if (next != null && isFollowed(row, hex, numbers, next)) {
+            return true;
+        }
+        return row.isAtZero() && hex.firstGroup() == 1 && (isLast || next != null);
+    }
+
+    /** Whether the offset of the next line is higher by the bytes of this one, and the next line is no longer. */
+    private static boolean isFollowed(DumpRow row, HexRow hex, List<NumberRows> numbers, DumpRow next) {
+        boolean isShort = row.offset().length() < SHORTEST_SURE_OFFSET;
+        for (int radix : row.radixes()) {
+            long length = next.behind(row, radix);
+            boolean isOfBytes = hex.firstGroup() == 1 || row.isMarked() || row.isPrefixed();
+            if (length > 0
+                    && isOfBytes
+                    && hex.has(length)
+                    && (next.isEnd() || new HexRow(next).hasAtMost(length))
+                    && (!isShort || length >= NARROWEST)) {
+                return true;
+            }
+            for (NumberRows kind : numbers) {
+                // Only the last word may be filled up, and the last line may be shorter.
+                long most = kind.fewest(row) + kind.size() - 1;
+                boolean isWhole = next.isEnd() ? kind.has(row, length) : length == most && kind.hasBytes(next);
+                if (!isShort && length > 0 && isWhole && (next.isEnd() || kind.fewest(next) <= length)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

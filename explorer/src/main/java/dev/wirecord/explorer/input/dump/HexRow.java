@@ -1,0 +1,188 @@
+package dev.wirecord.explorer.input.dump;
+
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.text.Letters;
+import dev.wirecord.explorer.input.text.TextLines;
+import java.util.Arrays;
+
+/**
+ * The groups of hex digits on a line, and perhaps the same bytes as text. Letters of the text may look like more groups, so how many
+ * bytes the line has is said by the next offset, or else by the text itself.
+ */
+final class HexRow {
+
+    /** Format-Hex alone puts one space before the text, behind so many bytes. */
+    private static final int FORMAT_HEX_WIDTH = 16;
+
+    private static final int NONE = -1;
+
+    private final DumpRow row;
+    private final String text;
+    private final byte[] bytes;
+
+    /** Where each group ends, in the text and among the bytes. */
+    private int[] ends = new int[16];
+
+    private int[] sizes = new int[16];
+    private int count;
+
+    HexRow(DumpRow row) {
+        this.row = row;
+        this.text = row.text();
+        this.bytes = new byte[(row.to() - row.from()) / 2];
+        int size = 0;
+        int at = row.from();
+        while (true) {
+            int start = TextLines.skipSpaces(text, at, row.to());
+            if (start < row.to() && text.charAt(start) == '-') {
+                start = TextLines.skipSpaces(text, start + 1, row.to());
+            }
+            int end = start;
+            while (end < row.to() && Letters.isHexDigit(text.charAt(end))) {
+                end++;
+            }
+            if (end == start || (end - start) % 2 != 0 || !isEndOfGroup(end)) {
+                return;
+            }
+            for (int i = start; i < end; i += 2) {
+                bytes[size++] = (byte) (Letters.hexDigit(text.charAt(i)) << 4 | Letters.hexDigit(text.charAt(i + 1)));
+            }
+            add(end, size);
+            at = end;
+        }
+    }
+
+    private boolean isEndOfGroup(int at) {
+        return at == row.to() || TextLines.isSpace(text.charAt(at)) || text.charAt(at) == '|' || text.charAt(at) == '-';
+    }
+
+    private void add(int end, int size) {
+        if (count == ends.length) {
+            ends = Arrays.copyOf(ends, 2 * count);
+            sizes = Arrays.copyOf(sizes, 2 * count);
+        }
+        ends[count] = end;
+        sizes[count++] = size;
+    }
+
+    boolean isEmpty() {
+        return count == 0;
+    }
+
+    /** How many bytes the first group has; 0 without one. */
+    int firstGroup() {
+        return count == 0 ? 0 : sizes[0];
+    }
+
+    /** Whether the bytes are there as text, too. */
+    boolean hasText() {
+        return findText(false) != NONE;
+    }
+
+    private int findText(boolean orTurned) {
+        for (int i = 0; i < count; i++) {
+            if (isBeforeText(i) || (orTurned && isTurned(i))) {
+                return i;
+            }
+        }
+        return NONE;
+    }
+
+    boolean has(long size) {
+        return find(size) != NONE;
+    }
+
+    /** Whether the line can have no more bytes than that. */
+    boolean hasAtMost(long size) {
+        for (int i = 0; i < count && sizes[i] <= size; i++) {
+            if (isBeforeGap(i, 2) || isBeforeText(i)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int find(long size) {
+        int found = Arrays.binarySearch(sizes, 0, count, (int) Math.min(size, Integer.MAX_VALUE));
+        return found >= 0 && (isBeforeGap(found, 2) || isBeforeText(found)) ? found : NONE;
+    }
+
+    private boolean isBeforeText(int group) {
+        return (isBeforeGap(group, 2) || sizes[group] == FORMAT_HEX_WIDTH)
+                && TextColumn.shows(bytes, sizes[group], text, ends[group], row.to());
+    }
+
+    /** Whether the line ends behind a group, or a frame, or so many spaces as are never between bytes. */
+    private boolean isBeforeGap(int group, int spaces) {
+        int end = ends[group];
+        int at = TextLines.skipSpaces(text, end, row.to());
+        return at == row.to() || text.charAt(at) == '|' || text.charAt(at) == '>' || at - end >= spaces;
+    }
+
+    byte[] exactly(long size) {
+        int last = find(size);
+        if (last == NONE) {
+            throw mistake("does not have the " + size + " bytes that are between its offset and the next");
+        }
+        return isTurned(last) ? turned(last) : Arrays.copyOf(bytes, sizes[last]);
+    }
+
+    /** Whether the text shows the bytes of each group in the other order, as with xxd -e. */
+    private boolean isTurned(int last) {
+        return firstGroup() > 1
+                && isBeforeGap(last, 2)
+                && !isBeforeText(last)
+                && TextColumn.shows(turned(last), sizes[last], text, ends[last], row.to());
+    }
+
+    private byte[] turned(int last) {
+        byte[] turned = new byte[sizes[last]];
+        int from = 0;
+        for (int group = 0; group <= last; group++) {
+            for (int i = from; i < sizes[group]; i++) {
+                turned[i] = bytes[from + sizes[group] - 1 - i];
+            }
+            from = sizes[group];
+        }
+        return turned;
+    }
+
+    byte[] last(int width) {
+        int last = findText(true);
+        if (last == NONE && width > 0) {
+            last = find(width);
+        }
+        for (int i = 0; last == NONE && i < count; i++) {
+            if (isBeforeGap(i, 3)) {
+                last = TextColumn.length(text, ends[i], row.to()) <= sizes[i] ? i : NONE;
+                break;
+            }
+        }
+        if (last == NONE) {
+            throw mistake("does not show where its bytes end");
+        }
+        return exactly(sizes[last]);
+    }
+
+    /** What is wrong with the line: the letter that ends the digits too early, if there is one. */
+    private InputException mistake(String otherwise) {
+        int from = count == 0 ? row.from() : ends[count - 1];
+        int at = TextLines.skipSpaces(text, from, row.to());
+        boolean isBeforeText = at == row.to() || text.charAt(at) == '|' || text.charAt(at) == '>' || at - from > 1;
+        if (isBeforeText) {
+            return row.error(" " + otherwise + ".");
+        }
+        int end = at;
+        while (end < row.to() && Letters.isHexDigit(text.charAt(end))) {
+            end++;
+        }
+        if (end == row.to() || TextLines.isSpace(text.charAt(end))) {
+            return InputException.at(text, at, "\"" + text.substring(at, end) + "\" has an odd number of hex digits.");
+        }
+        return InputException.at(
+                text,
+                end,
+                "\"" + Letters.shown(text, end) + "\" is not a hex digit"
+                        + ((end - at) % 2 != 0 ? ", and the byte before it has one digit only." : "."));
+    }
+}

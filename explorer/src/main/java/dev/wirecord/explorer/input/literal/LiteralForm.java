@@ -1,0 +1,52 @@
+package dev.wirecord.explorer.input.literal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.wirecord.explorer.input.GivenBytes;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.text.BytesForm;
+import java.util.Optional;
+
+/**
+ * Bytes as programs and debuggers write them: lists of numbers and strings with escapes of C, Rust, Go, Java, Python and
+ * JavaScript, with names, types, calls and comments around them.
+ */
+public final class LiteralForm implements BytesForm {
+
+    @Override
+    public Optional<GivenBytes> read(String given) {
+        String text = withPlainQuotes(given);
+        if (!mayBeOne(text)) {
+            return Optional.empty();
+        }
+        try {
+            return new LiteralReader(text).read();
+        } catch (InputException e) {
+            String joined = text.replace("\r", "").replace("\n", "");
+            if (!requireNonNull(e.getMessage()).endsWith(StringLiteral.NO_END) || joined.length() == text.length()) {
+                throw e;
+            }
+            // A terminal or a chat has broken a line within the string.
+            return new LiteralReader(joined).read();
+        }
+    }
+
+    /** Chats and word processors turn quotes into those of books. */
+    private static String withPlainQuotes(String text) {
+        return text.replace('\u201c', '"')
+                .replace('\u201d', '"')
+                .replace('\u2018', '\'')
+                .replace('\u2019', '\'');
+    }
+
+    /** Whether there is a sign that bytes do without in all other forms: quotes, brackets, or a number with its prefix. */
+    private static boolean mayBeOne(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if ("\"'`[{(<,".indexOf(c) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,400 @@
+package dev.wirecord.explorer.input.literal;
+
+import dev.wirecord.explorer.input.GivenBytes;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.Piece;
+import dev.wirecord.explorer.input.Speaker;
+import dev.wirecord.explorer.input.text.ByteList;
+import dev.wirecord.explorer.input.text.Letters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads source code as far as bytes need it: lists and strings are values, the rest is what programs have around them. */
+final class LiteralReader {
+
+    /** Strings that say what another one is, as in {@code Buffer.from("0000", "hex")} and in the JSON of a buffer. */
+    private static final Set<String> ENCODINGS = Set.of(
+            "hex",
+            "base64",
+            "base64url",
+            "latin1",
+            "binary",
+            "ascii",
+            "utf8",
+            "utf-8",
+            "iso-8859-1",
+            "type",
+            "data",
+            "buffer");
+
+    /** Types that turn one number into a byte, as functions do. */
+    private static final Set<String> CASTS = Set.of("byte", "uint8", "int8", "char", "u8", "i8", "uint8_t");
+
+    private static final String PUNCTUATION = ",;=:*&<>+.!@|/?\\%-~";
+
+    /** As many numbers in brackets are bytes, whatever else is on the line, such as the time of a log. */
+    private static final int SURELY_BYTES = 8;
+
+    private static final int NONE = -1;
+
+    private static final String ESCAPED = "a string with escapes";
+
+    private static final String REPEATS = " <repeats ";
+    private static final String TIMES = " times>";
+    private static final int MOST_REPEATED = 1 << 24;
+
+    private final String text;
+    private final List<Piece> pieces = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private int at;
+    private String form = "";
+    private String language = "";
+    private Speaker speaker = Speaker.UNKNOWN;
+    private String word = "";
+    private int wordEnd = NONE;
+    private boolean isBase64;
+
+    /** How many bytes the value has that comes next, as its type says. */
+    private int declared = NONE;
+
+    /** How many bytes were there but once, and stand for several. */
+    private long repeated;
+
+    private boolean isForeign;
+
+    /** Whether numbers outside of brackets are a time, as in the line of a log. */
+    private boolean hasTime;
+
+    LiteralReader(String text) {
+        this.text = text;
+    }
+
+    /** The bytes; nothing when the text is something else. */
+    Optional<GivenBytes> read() {
+        NumberList loose = new NumberList(text);
+        group((char) 0, loose);
+        if (isForeign) {
+            return Optional.empty();
+        }
+        int size = 0;
+        for (Piece piece : pieces) {
+            size += piece.bytes().length;
+        }
+        if (pieces.isEmpty()) {
+            if (loose.count() < 2 || !word.isEmpty() || text.indexOf(',') < 0) {
+                return Optional.empty();
+            }
+            value(loose);
+        } else if (loose.count() > 0 && (!hasTime || size < SURELY_BYTES)) {
+            return Optional.empty();
+        }
+        return isForeign ? Optional.empty() : Optional.of(new GivenBytes(form, pieces, notes));
+    }
+
+    /** Reads up to a closing bracket, and says whether it is there. */
+    private boolean group(char closing, NumberList numbers) {
+        while (!isForeign && at < text.length()) {
+            char c = text.charAt(at);
+            char next = at + 1 < text.length() ? text.charAt(at + 1) : 0;
+            boolean isDirective = c == '#' && (next == '[' || next == '!' || text.startsWith("#define", at));
+            int behind = isDirective ? at + 1 : Letters.behindComment(text, at);
+            if (behind > at) {
+                at = behind;
+            } else if (c == closing) {
+                at++;
+                return true;
+            } else if (Letters.isDigit(c) || (c == '-' && Letters.isDigit(next))) {
+                number(closing, numbers);
+            } else if (Letters.isOfWord(c)) {
+                word(closing, numbers);
+            } else if (c == '"' || c == '\'' || c == '`') {
+                string(numbers, closing);
+            } else if (c == '<' && text.startsWith("<Buffer", at)) {
+                buffer();
+            } else if (c == '[' || c == '(' || c == '{') {
+                open(c, numbers);
+            } else if (text.startsWith("...", at) || c == '\u2026') {
+                boolean isBehindString = !pieces.isEmpty() && text.charAt(at - 1) == '"';
+                leftOut(numbers.count() > 0 || isBehindString);
+            } else if (Letters.isSpace(c) || PUNCTUATION.indexOf(c) >= 0) {
+                isForeign |= c == ';' && closing != 0 && numbers.count() > 0;
+                at++;
+            } else {
+                isForeign = true;
+            }
+        }
+        return closing == 0;
+    }
+
+    private void leftOut(boolean isOfValue) {
+        if (isOfValue) {
+            throw InputException.at(text, at, HexForm.LEFT_OUT);
+        }
+        at++;
+    }
+
+    private void word(char closing, NumberList numbers) {
+        int start = at;
+        int digits = 0;
+        while (at < text.length() && Letters.isOfWord(text.charAt(at))) {
+            digits += Letters.isHexDigit(text.charAt(at)) ? 1 : 0;
+            at++;
+        }
+        boolean isOneDigit = digits == 1
+                && closing == ']'
+                && numbers.count() > 0
+                && at < text.length()
+                && ",]".indexOf(text.charAt(at)) >= 0;
+        if (digits == at - start && (digits % 2 == 0 || isOneDigit)) {
+            // Such as ff, in a list of hex numbers.
+            numbers.add(start, at);
+            return;
+        }
+        word = text.substring(start, at);
+        wordEnd = at;
+        String lower = word.toLowerCase(Locale.ROOT);
+        isBase64 |= lower.contains("b64") || lower.contains("base64") || lower.equals("atob");
+        // The names that Wireshark gives to what the two sides of a stream have said.
+        speaker = word.startsWith("peer0_") ? Speaker.ONE : word.startsWith("peer1_") ? Speaker.OTHER : speaker;
+        if (language.isEmpty()) {
+            boolean isOfGo = word.equals("byte") && start > 0 && text.charAt(start - 1) == ']';
+            language = isOfGo ? "Go" : languageOf(word);
+        }
+    }
+
+    private static String languageOf(String word) {
+        return switch (word) {
+            case "char", "uint8_t", "unsigned" -> "C";
+            case "byte" -> "Java";
+            case "u8", "i8" -> "Rust";
+            case "bytes", "bytearray" -> "Python";
+            case "Uint8Array", "Buffer" -> "JavaScript";
+            default -> "";
+        };
+    }
+
+    private void number(char closing, NumberList numbers) {
+        int start = at++;
+        while (at < text.length() && Letters.isOfWord(text.charAt(at))) {
+            at++;
+        }
+        if (start > 0 && text.charAt(start - 1) == '@') {
+            // Java's debuggers number objects.
+            return;
+        }
+        if (start > 0 && text.charAt(start - 1) == '+' && text.startsWith(" more", at)) {
+            at = start;
+            leftOut(true);
+        }
+        if (closing == 0 && text.startsWith(":", wordEnd) && (word.equals("len") || word.equals("cap"))) {
+            // As Go's debugger shows slices.
+            declared = word.equals("len") ? integer(start, at) : declared;
+            return;
+        }
+        boolean isLength = closing == 0 && word.toLowerCase(Locale.ROOT).endsWith("len") && !pieces.isEmpty();
+        if (isLength) {
+            requireLength(integer(start, at), pieces.get(pieces.size() - 1).bytes().length, start);
+        } else {
+            hasTime |= text.startsWith(":", at) && isBeforeDigit(at + 1);
+            int end = at;
+            for (int left = repeats(); left > 0; left--) {
+                numbers.add(start, end);
+            }
+        }
+    }
+
+    /** How often a value is there, which gdb says behind one that is repeated. */
+    private int repeats() {
+        int start = at + REPEATS.length();
+        int end = start;
+        while (text.startsWith(REPEATS, at) && isBeforeDigit(end)) {
+            end++;
+        }
+        int times = end > start && text.startsWith(TIMES, end) ? integer(start, end) : NONE;
+        if (times < 0) {
+            return 1;
+        }
+        repeated += times;
+        if (repeated > MOST_REPEATED) {
+            throw InputException.at(text, at, "All repetitions have more than " + MOST_REPEATED + " bytes.");
+        }
+        at = end + TIMES.length();
+        return times;
+    }
+
+    /** A number that is no byte, such as a length; -1 where there is none. */
+    private int integer(int from, int to) {
+        NumberList number = new NumberList(text);
+        number.add(from, to);
+        return number.single();
+    }
+
+    private boolean isBeforeDigit(int index) {
+        return index < text.length() && Letters.isDigit(text.charAt(index));
+    }
+
+    private void requireLength(int said, int there, int place) {
+        if (said >= 0 && said != there) {
+            throw InputException.at(
+                    text, place, "There are " + there + " bytes, and " + said + " were said to be there.");
+        }
+    }
+
+    private void open(char opening, NumberList around) {
+        int start = at++;
+        boolean isAfterWord = wordEnd == start;
+        if (opening == '(' && isAfterWord && CASTS.contains(word)) {
+            isForeign |= !group(')', around);
+            return;
+        }
+        int known = pieces.size();
+        NumberList numbers = new NumberList(text);
+        boolean isClosed = group(opening == '[' ? ']' : opening == '(' ? ')' : '}', numbers);
+        if (isForeign || numbers.count() == 0) {
+            isForeign |= !isClosed;
+            return;
+        }
+        if (!isClosed) {
+            isForeign = numbers.count() < SURELY_BYTES;
+            if (!isForeign) {
+                throw InputException.at(
+                        text, start, "\"" + opening + "\" has no end: the rest of the bytes is missing.");
+            }
+            return;
+        }
+        boolean isType = opening != '{' && numbers.count() == 1;
+        if (isType && (isAfterWord || isBeforeWord() || wordEnd > start)) {
+            declared = numbers.single();
+        } else if (known < pieces.size()) {
+            isForeign = true;
+        } else {
+            value(numbers);
+        }
+    }
+
+    private boolean isBeforeWord() {
+        return at < text.length() && Letters.isOfWord(text.charAt(at));
+    }
+
+    private void value(NumberList numbers) {
+        byte[] bytes;
+        try {
+            bytes = numbers.bytes();
+        } catch (InputException e) {
+            if (numbers.count() < SURELY_BYTES) {
+                isForeign = true;
+                return;
+            }
+            throw e;
+        }
+        requireLength(declared, bytes.length, at - 1);
+        declared = NONE;
+        boolean isDecimal = !numbers.isHex();
+        add(
+                !language.isEmpty()
+                        ? "a " + language + " array"
+                        : isDecimal ? "a list of decimal numbers" : "a list of hex numbers",
+                bytes);
+    }
+
+    private void add(String newForm, byte[] bytes) {
+        form = form.isEmpty() ? newForm : form;
+        pieces.add(new Piece(speaker, 0, bytes));
+        isBase64 = false;
+    }
+
+    private void string(NumberList numbers, char closing) {
+        boolean isOfBytes = wordEnd == at
+                && word.length() <= 2
+                && word.toLowerCase(Locale.ROOT).contains("b");
+        boolean isLetter = text.charAt(at) == '\'';
+        StringLiteral string = new StringLiteral(text, at);
+        at = string.end();
+        byte[] bytes = string.bytes().toArray();
+        int times = bytes.length == 1 ? repeats() : 1;
+        if (times > 1) {
+            ByteList all = new ByteList();
+            for (int left = times; left > 0; left--) {
+                all.add(string.bytes());
+            }
+            add(ESCAPED, all.toArray());
+            return;
+        }
+        boolean isName = isBeforeColon() && !ENCODINGS.contains(lettersOf(bytes).toLowerCase(Locale.ROOT));
+        if (!string.isClosed() || isName) {
+            isForeign = true;
+        } else if (isLetter && bytes.length == 1 && closing != 0) {
+            numbers.add(bytes[0]);
+        } else if (string.isEscaped()) {
+            if (string.isWide()) {
+                notes.add("Letters beyond ASCII were taken for one byte each, as in Java and JavaScript.");
+            }
+            add(ESCAPED, bytes);
+        } else {
+            plain(bytes, isOfBytes);
+        }
+    }
+
+    /** A string without escapes has the hex or the base64 of bytes, or says how another one is encoded. */
+    private void plain(byte[] letters, boolean isOfBytes) {
+        String string = lettersOf(letters);
+        if (ENCODINGS.contains(string.toLowerCase(Locale.ROOT))) {
+            return;
+        }
+        if (!isBase64 && isHex(string)) {
+            add("hex", HexForm.digits(string, 0, string.length()));
+        } else if (isBase64 || Base64Form.looksLikeIt(string)) {
+            add("base64", Base64Form.decode(string, 0, string.length()).get(0));
+        } else if (isOfBytes) {
+            add("a string", letters);
+        } else {
+            isForeign = true;
+        }
+    }
+
+    private static String lettersOf(byte[] bytes) {
+        char[] letters = new char[bytes.length];
+        for (int i = 0; i < bytes.length; i++) {
+            letters[i] = (char) (bytes[i] & 0xff);
+        }
+        return new String(letters);
+    }
+
+    private static boolean isHex(String string) {
+        int digits = 0;
+        for (int i = 0; i < string.length(); i++) {
+            char c = string.charAt(i);
+            if (Letters.isHexDigit(c)) {
+                digits++;
+            } else if (c != ' ' && c != ':') {
+                return false;
+            }
+        }
+        return digits > 0 && digits % 2 == 0;
+    }
+
+    /** Names in JSON have a colon behind them. */
+    private boolean isBeforeColon() {
+        int next = at;
+        while (next < text.length() && Letters.isSpace(text.charAt(next))) {
+            next++;
+        }
+        return next < text.length() && text.charAt(next) == ':';
+    }
+
+    /** A buffer as Node.js shows it, in hex. */
+    private void buffer() {
+        int start = at + "<Buffer".length();
+        int end = text.indexOf('>', start);
+        int leftOut = text.indexOf("...", start);
+        if (end < 0 || (leftOut >= 0 && leftOut < end)) {
+            at = end < 0 ? text.length() - 1 : leftOut;
+            leftOut(true);
+        }
+        at = end + 1;
+        add("a buffer of Node.js", HexForm.digits(text, start, end));
+    }
+}

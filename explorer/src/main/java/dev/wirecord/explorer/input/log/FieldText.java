@@ -1,0 +1,37 @@
+package dev.wirecord.explorer.input.log;
+
+import dev.wirecord.explain.FieldPaths;
+import dev.wirecord.schema.DefaultValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import org.jspecify.annotations.Nullable;
+
+/** Fields in the text of a message: a name, a mark, and a value. */
+final class FieldText {
+
+    private FieldText() {}
+
+    /** The field whose name is at an index, with the mark behind it; null when there is none. */
+    static @Nullable FieldSchema field(StructSchema struct, String text, int index, String mark) {
+        for (FieldSchema field : struct.fields()) {
+            String name = FieldPaths.component(field.name());
+            if (text.startsWith(name, index) && text.startsWith(mark, index + name.length())) {
+                return field;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The value of a word, which defaults in schemas have as well.
+     *
+     * @throws IllegalArgumentException when it is none of the type
+     */
+    static Object value(ScalarType type, String word) {
+        if (word.isEmpty()) {
+            throw new IllegalArgumentException("there is no word");
+        }
+        return DefaultValues.parse(type, word);
+    }
+}

@@ -1,0 +1,210 @@
+package dev.wirecord.explorer.input.log;
+
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.literal.HexForm;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a message as {@code wirecord proxy --trees} shows it: fields one below the other or with commas between them, and the elements of
+ * a list behind hyphens. The indent says where a struct ends.
+ */
+final class TreesText {
+
+    private static final int STEP = 2;
+    private static final String MARK = ":";
+
+    private final String text;
+    private final WrittenMessages messages;
+    private int at;
+
+    /** Reads a text from an index on. */
+    TreesText(String text, int start, WrittenMessages messages) {
+        this.text = text;
+        this.at = start;
+        this.messages = messages;
+    }
+
+    /** The fields of a struct that are on lines with that indent or a larger one, or up to a bracket. */
+    FieldValues read(StructSchema struct, int indent) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        while (true) {
+            int next = skip(at, " ,\r\n");
+            boolean isOver = column(next) < indent && text.lastIndexOf('\n', next - 1) >= at;
+            FieldSchema field = isOver ? null : FieldText.field(struct, text, next, MARK);
+            if (field == null || values.containsKey(field.name())) {
+                return new FieldValues(values, Collections.emptySortedMap());
+            }
+            at = text.indexOf(MARK, next) + MARK.length();
+            values.put(field.name(), value(field.type(), indent));
+        }
+    }
+
+    private int skip(int from, String letters) {
+        int next = from;
+        while (next < text.length() && letters.indexOf(text.charAt(next)) >= 0) {
+            next++;
+        }
+        return next;
+    }
+
+    private int column(int index) {
+        return index - text.lastIndexOf('\n', index - 1) - 1;
+    }
+
+    private @Nullable Object value(FieldType type, int indent) {
+        at = skip(at, " ");
+        boolean isBelow = at == text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
+        if (!isBelow && type.canBeNull() && text.startsWith("null", at)) {
+            at += "null".length();
+            return null;
+        }
+        if (type instanceof StructSchema struct) {
+            return isBelow ? read(struct, indent + STEP) : inBraces(struct);
+        }
+        if (type instanceof ArrayType array) {
+            return isBelow ? below(array.element(), indent) : inBrackets(array.element());
+        }
+        if (type == ScalarType.RECORDS) {
+            return records(isBelow, indent);
+        }
+        if (isBelow || text.charAt(at) == '{') {
+            throw mistake("These bytes are shown by what is in them, so there is no whole message.");
+        }
+        return scalar((ScalarType) type);
+    }
+
+    private FieldValues inBraces(StructSchema struct) {
+        require('{');
+        FieldValues values = read(struct, 0);
+        at = skip(at, " ");
+        require('}');
+        return values;
+    }
+
+    private List<Object> inBrackets(FieldType element) {
+        require('[');
+        List<Object> values = new ArrayList<>();
+        for (at = skip(at, " ,"); !text.startsWith("]", at); at = skip(at, " ,")) {
+            values.add(value(element, 0));
+        }
+        at++;
+        return values;
+    }
+
+    private List<Object> below(FieldType element, int indent) {
+        List<Object> values = new ArrayList<>();
+        for (int next = skip(at, " \r\n"); isElement(next, indent); next = skip(at, " \r\n")) {
+            at = next + 1;
+            values.add(
+                    element instanceof StructSchema struct
+                            ? read(struct, indent + STEP)
+                            : value(element, indent + STEP));
+        }
+        return values;
+    }
+
+    private boolean isElement(int index, int indent) {
+        return text.startsWith("- ", index) && column(index) == indent;
+    }
+
+    /** Records are shown one by one, without the headers of their batches. */
+    private @Nullable ByteBuffer records(boolean isBelow, int indent) {
+        if (!isBelow) {
+            require('[');
+            require(']');
+            return ByteBuffer.allocate(0);
+        }
+        messages.note(
+                "The lines of wirecord proxy have records, and not the batches that they were in: they are shown as"
+                        + " null.");
+        for (int next = skip(at, " \r\n");
+                next < text.length() && (column(next) > indent || isElement(next, indent));
+                next = skip(at, " \r\n")) {
+            int end = text.indexOf('\n', next);
+            at = end < 0 ? text.length() : end;
+        }
+        return null;
+    }
+
+    private Object scalar(ScalarType type) {
+        int start = at;
+        try {
+            return switch (type) {
+                case BOOL, INT8, INT16, UINT16, INT32, UINT32, INT64, FLOAT64, UUID -> FieldText.value(type, word());
+                case STRING -> string();
+                case BYTES, RECORDS -> bytes();
+            };
+        } catch (IllegalArgumentException e) {
+            at = start;
+            throw mistake("Expected " + type.kafkaName() + " here.");
+        }
+    }
+
+    /** A value without quotes; behind a number there may be what it stands for. */
+    private String word() {
+        int start = at;
+        int end = start;
+        while (end < text.length() && " ,]}\r\n".indexOf(text.charAt(end)) < 0) {
+            end++;
+        }
+        at = end;
+        while (at < text.length() && ",]}\r\n".indexOf(text.charAt(at)) < 0) {
+            at++;
+        }
+        return text.substring(start, end);
+    }
+
+    private String string() {
+        require('"');
+        StringBuilder string = new StringBuilder();
+        while (at < text.length() && text.charAt(at) != '"') {
+            char c = text.charAt(at++);
+            if (c == '\\' && text.startsWith("u", at)) {
+                c = (char) Integer.parseInt(text.substring(at + 1, Math.min(at + 5, text.length())), 16);
+                at += 5;
+            } else if (c == '\\' && at < text.length()) {
+                c = text.charAt(at++);
+            }
+            string.append(c);
+        }
+        require('"');
+        return string.toString();
+    }
+
+    private ByteBuffer bytes() {
+        if (text.startsWith("\"", at)) {
+            return ByteBuffer.wrap(string().getBytes(StandardCharsets.UTF_8));
+        }
+        int start = at;
+        String digits = word();
+        if (!digits.startsWith("0x") || digits.endsWith("...")) {
+            at = start;
+            throw mistake("Bytes are left out here, so there is no whole message.");
+        }
+        return ByteBuffer.wrap(HexForm.digits(digits, 2, digits.length()));
+    }
+
+    private void require(char expected) {
+        if (at >= text.length() || text.charAt(at) != expected) {
+            throw mistake("Expected \"" + expected + "\" here.");
+        }
+        at++;
+    }
+
+    private InputException mistake(String reason) {
+        return InputException.at(text, Math.min(at, text.length()), reason);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.wirecord.explorer.input.log;
+
+import dev.wirecord.io.BigEndian;
+
+/** Tells bytes that are frames and nothing else, by the sizes before them. */
+final class WholeFrames {
+
+    private WholeFrames() {}
+
+    /** Whether frames fill the bytes to their end. */
+    static boolean fill(byte[] bytes) {
+        return fill(bytes, 0);
+    }
+
+    /** Whether frames fill the bytes from an index on. */
+    static boolean fill(byte[] bytes, int from) {
+        int at = from;
+        while (at <= bytes.length - 2 * Integer.BYTES) {
+            int size = BigEndian.getInt(bytes, at);
+            if (size < Integer.BYTES || size > bytes.length - at - Integer.BYTES) {
+                return false;
+            }
+            at += Integer.BYTES + size;
+        }
+        return at > from && at == bytes.length;
+    }
+}
