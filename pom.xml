@@ -28,6 +28,7 @@
     <module>samples</module>
     <module>catalog</module>
     <module>src/json</module>
+    <module>src/views</module>
     <module>src/browser</module>
     <module>explorer</module>
     <module>net</module>
@@ -158,6 +159,11 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-views</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

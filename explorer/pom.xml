@@ -27,6 +27,10 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-json</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-views</artifactId>
+    </dependency>
     <!-- The explainer as a script, which is all that is in it. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -116,24 +120,6 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <id>unpack-older-schemas</id>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <phase>generate-resources</phase>
-            <configuration>
-              <includes>common/message/*Request.json,common/message/*Response.json</includes>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${older-kafka.version}</version>
-                  <outputDirectory>${project.build.outputDirectory}/dev/wirecord/explorer/older</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
           <execution>
             <!-- These files have the same name in every jar, and the shaded jar would keep only the first. -->
             <id>unpack-licenses</id>

@@ -40,6 +40,11 @@
       </dependency>
       <dependency>
         <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-views</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-browser</artifactId>
         <version>${project.version}</version>
       </dependency>

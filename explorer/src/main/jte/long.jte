@@ -1,6 +1,7 @@
 @import dev.wirecord.explorer.serve.LongPage
+@import dev.wirecord.explorer.site.Layout
 @param LongPage page
-@template.layout(title = "Explain bytes", description = "A long message, abridged.", content = @`
+${Layout.inSite("Explain bytes", "A long message, abridged.", @`
 <h1>Explain bytes</h1>
 <p class="lead">This message is long: the page shows its beginning, its end, and what is wrong in between. <code>wirecord explain --all</code> shows everything.</p>
 @for(var note : page.notes())
@@ -9,4 +10,4 @@
 <pre class="long" tabindex="0">
 ${page.text()}</pre>
 <p><a href="explain.html">Explain another message</a></p>
-`)
+`)}

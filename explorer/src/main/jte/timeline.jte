@@ -1,11 +1,12 @@
+@import dev.wirecord.explorer.site.Layout
 @import dev.wirecord.explorer.timeline.Timeline
 @import dev.wirecord.explorer.timeline.TimelineBar
 @param Timeline page
-@template.layout(title = "Kafka requests, " + page.began(), description = "What clients and brokers said, request by request.", alone = true, head = @`
+${Layout.standalone("Kafka requests, " + page.began(), "What clients and brokers said, request by request.", @`
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' file:; style-src 'self' file:; img-src 'self' file:; base-uri 'none'; form-action 'none'">
 <link rel="stylesheet" href="assets/timeline.css">
 <script src="assets/timeline.js" defer></script>
-`, content = @`
+`, @`
 <h1>What clients and brokers said</h1>
 <dl class="facts">
 <div><dt>Began</dt><dd>${page.began()}</dd></div>
@@ -90,4 +91,4 @@
 </div>
 <noscript><p>With scripts, a click on a line explains its request and response byte by byte.</p></noscript>
 <p class="quiet">Passwords, tokens and secret options are left out. ${page.hasValues() ? "What records say is in this folder." : "What records say is left out, too; their keys are there."}</p>
-`)
+`)}

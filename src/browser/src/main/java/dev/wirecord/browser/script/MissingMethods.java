@@ -1,6 +1,6 @@
 package dev.wirecord.browser.script;
 
-import dev.wirecord.browser.instead.Methods;
+import dev.wirecord.browser.shim.Methods;
 import java.util.Map;
 import org.teavm.model.BasicBlock;
 import org.teavm.model.ClassHolder;

@@ -5,12 +5,12 @@ import org.teavm.extension.spi.substitution.SubstitutionSink;
 
 /**
  * Puts classes of ours in the place of others when the script is compiled: {@code java.util.HexFormat} becomes the class
- * of that name below the package {@code dev.wirecord.browser.instead}, if it is there.
+ * of that name below the package {@code dev.wirecord.browser.shim}, if it is there.
  */
 public final class Replacements implements SubstitutionPolicy {
 
     /** What the names of replacements begin with. */
-    static final String PACKAGE = "dev.wirecord.browser.instead";
+    static final String PACKAGE = "dev.wirecord.browser.shim";
 
     @Override
     public void contribute(SubstitutionSink sink) {

@@ -1,7 +1,9 @@
 package dev.wirecord.browser.script;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.input.InputReader;
 import dev.wirecord.json.internal.Enumerations;
+import dev.wirecord.net.capture.LoosePackets;
 import gg.jte.TemplateOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +50,8 @@ public final class ScriptCompiler {
                 ScriptCompiler.class,
                 CodecRegistry.class,
                 Enumerations.class,
+                InputReader.class,
+                LoosePackets.class,
                 TemplateOutput.class,
                 TeaVMTool.class);
         Path work = Files.createDirectories(Path.of(arguments[2]));
