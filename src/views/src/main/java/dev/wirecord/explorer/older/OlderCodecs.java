@@ -3,8 +3,10 @@ package dev.wirecord.explorer.older;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.explorer.schemas.codec.SchemaCodec;
 import dev.wirecord.net.internal.release.ReleasedApi;
 import dev.wirecord.net.internal.release.Releases;
+import dev.wirecord.schema.MessageSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +35,10 @@ final class OlderCodecs implements CodecProvider {
     private static SchemaCodec codec(String message) {
         String file = "common/message/" + message + ".json";
         try (InputStream in = Objects.requireNonNull(OlderCodecs.class.getResourceAsStream(file), file)) {
-            return new SchemaCodec(SchemaText.read(in));
+            MessageSchema schema = SchemaText.read(in);
+            CodecEntry entry = new CodecEntry(
+                    schema.type(), schema.apiKey(), schema.name(), schema.name(), schema.versions(), schema.flexible());
+            return new SchemaCodec(entry, () -> schema);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.schemas;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.explorer.schemas.codec.SchemaCodec;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The messages that {@link WrittenSchemas} has written. The fields of each are read when somebody asks for them. */
 public final class ReadSchemas implements CodecProvider {
 
-    private final List<SchemaCodec> messages = new ArrayList<>();
+    private final List<SchemaParser> messages = new ArrayList<>();
+    private final List<SchemaCodec> codecs = new ArrayList<>();
 
     /** Finds the messages in the text. */
     public ReadSchemas(String text) {
@@ -19,19 +21,21 @@ public final class ReadSchemas implements CodecProvider {
             do {
                 end = text.indexOf('\n', end) + 1;
             } while (end < text.length() && text.charAt(end) == ' ');
-            messages.add(new SchemaCodec(text.substring(start, end)));
+            SchemaParser message = new SchemaParser(text.substring(start, end));
+            messages.add(message);
+            codecs.add(new SchemaCodec(message.entry(), message::schema));
             start = end;
         }
     }
 
     @Override
     public List<CodecEntry> entries() {
-        return messages.stream().map(SchemaCodec::entry).toList();
+        return messages.stream().map(SchemaParser::entry).toList();
     }
 
     @Override
     public @Nullable MessageCodec<?> codec(int index) {
-        SchemaCodec message = messages.get(index);
+        SchemaCodec message = codecs.get(index);
         return message.versions().isNone() ? null : message;
     }
 

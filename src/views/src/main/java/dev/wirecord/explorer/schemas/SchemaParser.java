@@ -6,6 +6,7 @@ import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldSchemaBuilder;
 import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
@@ -96,18 +97,21 @@ final class SchemaParser {
         return about;
     }
 
-    List<String> listeners() {
-        return listeners;
-    }
-
-    boolean isLatestVersionUnstable() {
-        return latestVersionUnstable;
-    }
-
-    StructSchema body() {
+    /** Parses the fields. */
+    MessageSchema schema() {
         lines = fields.split("\n");
         next = 0;
-        return new StructSchema(entry.name(), Versions.ALL, fields(1));
+        StructSchema body = new StructSchema(entry.name(), Versions.ALL, fields(1));
+        return new MessageSchema(
+                entry.name(),
+                entry.type(),
+                entry.apiKey(),
+                entry.versions(),
+                entry.flexible(),
+                listeners,
+                latestVersionUnstable,
+                body,
+                about);
     }
 
     private List<FieldSchema> fields(int depth) {

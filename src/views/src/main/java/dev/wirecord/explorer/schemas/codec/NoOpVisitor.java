@@ -1,4 +1,4 @@
-package dev.wirecord.explorer.schemas;
+package dev.wirecord.explorer.schemas.codec;
 
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.schema.FieldSchema;
@@ -7,8 +7,8 @@ import dev.wirecord.walk.PartKind;
 import dev.wirecord.walk.WalkVisitor;
 import org.jspecify.annotations.Nullable;
 
-/** Is told what a message has, and does nothing with it. */
-final class Unheeded implements WalkVisitor {
+/** Ignores every value, so that a walk only validates the message. */
+final class NoOpVisitor implements WalkVisitor {
 
     @Override
     public void begin(PartKind kind, String name, @Nullable String type, @Nullable FieldSchema field, int offset) {}
