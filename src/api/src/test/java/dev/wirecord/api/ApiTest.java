@@ -80,6 +80,17 @@ class ApiTest {
         check("command.txt", Commands.describe());
     }
 
+    /** The explorer has no module descriptor, so its API is the released types that the file already lists. */
+    @Test
+    void explorer() throws IOException {
+        Map<String, Set<String>> blocks = new TreeMap<>();
+        for (String name :
+                Description.parse(Files.readString(Path.of("explorer.txt"))).names()) {
+            PublicTypes.named(name).ifPresent(type -> blocks.put(Members.header(type), Members.of(type)));
+        }
+        check("explorer.txt", new Description(blocks));
+    }
+
     private static Description describe(Class<?> member, Function<Class<?>, Set<String>> lines) {
         Map<String, Set<String>> blocks = new TreeMap<>();
         PublicTypes.besides(member).forEach(type -> blocks.put(Members.header(type), lines.apply(type)));

@@ -37,6 +37,11 @@ record Description(Map<String, Set<String>> blocks) {
         return new Description(blocks);
     }
 
+    /** Returns the names of the types or commands. */
+    List<String> names() {
+        return blocks.keySet().stream().map(Description::name).toList();
+    }
+
     /** The text, ordered by the names of the blocks. */
     String print() {
         StringBuilder text = new StringBuilder();

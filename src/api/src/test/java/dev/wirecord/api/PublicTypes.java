@@ -13,6 +13,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The types that a module offers to programs: the public ones in the packages that it exports. */
@@ -35,6 +36,18 @@ final class PublicTypes {
             throw new UncheckedIOException(e);
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Finds a public type by its name in a description, such as {@code explorer.site.MessageView.Cell}. */
+    static Optional<Class<?>> named(String name) {
+        String binaryName =
+                ("dev.wirecord." + name).replaceAll("<.*", "").replaceAll("(?<=\\.[A-Z]\\w{0,99})\\.", "\\$");
+        try {
+            return Optional.<Class<?>>of(Class.forName(binaryName, false, PublicTypes.class.getClassLoader()))
+                    .filter(PublicTypes::isPublic);
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
         }
     }
 
