@@ -10,8 +10,8 @@ public interface RuleInput {
     Object body();
 
     /**
-     * Returns the topics or groups of the request. Topics include those that it has only the id of, and those of its fetch
-     * session. The first call can block, while it asks the broker for topic names.
+     * Returns the topics or groups of the request. Topics include those that it has only the id of, and those of its
+     * fetch session. The first call can block, while it queries the broker for topic names.
      */
     Set<String> names(EntityType type);
 

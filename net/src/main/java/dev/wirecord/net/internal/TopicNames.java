@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Caches the names of topic ids for one filter, or the rules, of one connection. An entry never becomes wrong, because Kafka cannot rename a
- * topic and never reuses an id. Thread-safe.
+ * Caches the names of topic ids for one filter, or the rules, of one connection. An entry never becomes stale, because
+ * Kafka cannot rename a topic and never reuses an id. Thread-safe.
  */
 public final class TopicNames {
 

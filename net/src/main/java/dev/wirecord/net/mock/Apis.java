@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/** The requests that behaviours answer, by their records. Complete before the first request comes. */
+/** The request handlers, by request type. All are registered before the first request arrives. */
 public final class Apis {
 
     private final Map<Class<?>, BiFunction<Object, Caller, CompletionStage<Object>>> handlers = new HashMap<>();
@@ -21,13 +21,13 @@ public final class Apis {
         this.lock = lock;
     }
 
-    /** Answers one type of request at once. */
+    /** Registers a synchronous handler for a request type. */
     public <Q extends KafkaRequest<R>, R> Apis answer(
             Class<Q> request, BiFunction<? super Q, Caller, ? extends R> handler) {
         return answerLater(request, (asked, caller) -> CompletableFuture.completedFuture(handler.apply(asked, caller)));
     }
 
-    /** Answers one type of request when the response is there. No thread waits for it. */
+    /** Registers an asynchronous handler for a request type. No thread blocks while the response is pending. */
     public <Q extends KafkaRequest<R>, R> Apis answerLater(
             Class<Q> request, BiFunction<? super Q, Caller, ? extends CompletionStage<? extends R>> handler) {
         BiFunction<Object, Caller, CompletionStage<Object>> former = handlers.put(
@@ -39,7 +39,7 @@ public final class Apis {
         return this;
     }
 
-    /** The records of the requests that are answered. */
+    /** Returns the request types that have a handler. */
     public Set<Class<?>> types() {
         return Set.copyOf(handlers.keySet());
     }

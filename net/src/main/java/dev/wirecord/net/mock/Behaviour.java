@@ -1,17 +1,17 @@
 package dev.wirecord.net.mock;
 
-/** A part of what a broker does, with the state that belongs to it. */
+/** Implements a group of related broker APIs, and owns their state. */
 public interface Behaviour {
 
-    /** Says which requests it answers, and how. It is asked once. */
+    /** Registers its request handlers. Called once. */
     void serve(Apis apis);
 
-    /** Forgets all data, as if the broker had just been started. Nobody waits for an answer afterwards. */
+    /** Clears all state, as if the broker had just started. No request is pending afterwards. */
     void reset();
 
-    /** A broker runs, for the first time or again. */
+    /** Called when a broker starts or restarts. */
     default void started(int broker) {}
 
-    /** A broker no longer runs: what it had in memory alone is gone. */
+    /** Called when a broker stops, and so loses its in-memory state. */
     default void stopped(int broker) {}
 }

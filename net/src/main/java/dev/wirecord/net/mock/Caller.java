@@ -1,11 +1,11 @@
 package dev.wirecord.net.mock;
 
 /**
- * Where a request comes from, and who received it.
+ * The header of a request and the connection that it arrived on.
  *
- * @param broker the id of the broker that was asked
- * @param version the version of the request, which is that of its response
- * @param clientId what the client calls itself; empty when it has no name
+ * @param broker the id of the broker that received the request
+ * @param version the API version of the request and its response
+ * @param clientId the client id; empty if it is null
  * @param address host and port of the client
  */
 public record Caller(int broker, int version, String clientId, String address) {}

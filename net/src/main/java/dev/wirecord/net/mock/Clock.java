@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time of a cluster. It runs by itself, and a test can add to it: records and transactions then become older, but clients
- * that wait for something do not notice.
+ * The cluster's clock. It follows real time, and a test can advance it: records and transactions then age, but pending
+ * requests do not time out earlier.
  */
 public final class Clock implements AutoCloseable {
 
@@ -19,7 +19,7 @@ public final class Clock implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timer;
     private long added;
 
-    /** Starts with the time of the system. */
+    /** Creates a clock at the system time. */
     public Clock(ClusterLock lock) {
         this.lock = lock;
         timer = new ScheduledThreadPoolExecutor(1, task -> {
@@ -28,16 +28,16 @@ public final class Clock implements AutoCloseable {
             return thread;
         });
         timer.setRemoveOnCancelPolicy(true);
-        // Clients may still ask while the cluster closes.
+        // Requests can still arrive while the cluster closes.
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Milliseconds since 1970, with what was added. */
+    /** Returns the epoch milliseconds, including all advances. */
     public long millis() {
         return System.currentTimeMillis() + added;
     }
 
-    /** Adds to the time. */
+    /** Advances the clock. */
     public void advance(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("duration must not be negative, but was " + duration);
@@ -46,12 +46,12 @@ public final class Clock implements AutoCloseable {
         listeners.forEach(Runnable::run);
     }
 
-    /** Goes back to the time of the system. */
+    /** Resets the clock to the system time. */
     public void reset() {
         added = 0;
     }
 
-    /** Tells a listener whenever time was added. */
+    /** Adds a listener that is called after each advance. */
     public void onAdvance(Runnable listener) {
         listeners.add(listener);
     }
@@ -65,7 +65,7 @@ public final class Clock implements AutoCloseable {
         return timer.schedule(() -> lock.run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Forgets all tasks. */
+    /** Cancels all tasks. */
     @Override
     public void close() {
         timer.shutdownNow();

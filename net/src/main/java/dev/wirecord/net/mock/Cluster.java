@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The brokers of a cluster, which of them run, and who coordinates what. */
+/** The brokers of a cluster, their running state, and the coordinator assignments. */
 public final class Cluster {
 
     private record Key(Coordination type, String name) {}
@@ -21,15 +21,15 @@ public final class Cluster {
     private final NavigableMap<Integer, Node> running = new TreeMap<>();
     private final Map<Key, Integer> moved = new HashMap<>();
 
-    /** A cluster without brokers. */
+    /** Creates a cluster without brokers. */
     public Cluster() {}
 
-    /** The name that the cluster has for clients. */
+    /** Returns the cluster id. */
     public String id() {
         return id;
     }
 
-    /** Adds a broker, or starts it again. */
+    /** Adds or restarts a broker. */
     public void start(Node node) {
         nodes.put(node.id(), node);
         running.put(node.id(), node);
@@ -40,49 +40,49 @@ public final class Cluster {
         running.remove(broker);
     }
 
-    /** The ids of all brokers, running or not, in ascending order. */
+    /** Returns the ids of all brokers, running or not, in ascending order. */
     public List<Integer> brokers() {
         return List.copyOf(nodes.keySet());
     }
 
-    /** The brokers that run, by their ids. */
+    /** Returns the running brokers, ordered by id. */
     public List<Node> running() {
         return List.copyOf(running.values());
     }
 
-    /** A broker that runs. */
+    /** Returns a broker if it is running. */
     public Optional<Node> running(int broker) {
         return Optional.ofNullable(running.get(broker));
     }
 
-    /** Those of some brokers that run. */
+    /** Returns those of the given brokers that are running. */
     public List<Integer> running(List<Integer> brokers) {
         return brokers.stream().filter(running::containsKey).toList();
     }
 
-    /** The broker that coordinates a group or the like; empty when none runs. */
+    /** Returns the coordinator for a key; empty if no broker is running. */
     public Optional<Node> coordinator(Coordination type, String name) {
         Node chosen = running.get(moved.getOrDefault(new Key(type, name), -1));
         if (chosen != null || nodes.isEmpty()) {
             return Optional.ofNullable(chosen);
         }
         List<Integer> order = new ArrayList<>(nodes.keySet());
-        // With one broker down, only what it coordinated moves.
+        // When a broker stops, only its own keys move.
         Collections.rotate(order, -Math.floorMod(name.hashCode(), order.size()));
         return order.stream().filter(running::containsKey).map(running::get).findFirst();
     }
 
-    /** Whether a broker is the one to ask about a group or the like. If not, Kafka answers with NOT_COORDINATOR. */
+    /** Returns whether a broker is the coordinator for a key. If not, Kafka responds with NOT_COORDINATOR. */
     public boolean isCoordinator(int broker, Coordination type, String name) {
         return coordinator(type, name).filter(node -> node.id() == broker).isPresent();
     }
 
-    /** Lets a broker coordinate a group or the like, for as long as it runs. */
+    /** Makes a broker the coordinator for a key, for as long as that broker is running. */
     public void moveCoordinator(Coordination type, String name, int broker) {
         moved.put(new Key(type, name), broker);
     }
 
-    /** Gives all groups and the like back to the brokers that had them first. */
+    /** Restores the default coordinator of every key. */
     public void resetCoordinators() {
         moved.clear();
     }

@@ -3,7 +3,7 @@ package dev.wirecord.net.mock;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a coordinator looks after, with the number that FindCoordinator has for it. */
+/** The coordinator types, with their key types in FindCoordinator. */
 public enum Coordination {
     /** Consumer groups and their offsets. */
     GROUP(0),
@@ -18,7 +18,7 @@ public enum Coordination {
         this.keyType = keyType;
     }
 
-    /** The type of that number; empty when there is none. */
+    /** Returns the type for a FindCoordinator key type; empty if it is unknown. */
     static Optional<Coordination> of(int number) {
         return Arrays.stream(values()).filter(type -> type.keyType == number).findFirst();
     }

@@ -8,7 +8,7 @@ import dev.wirecord.kafka.FindCoordinatorResponseBuilder;
 import dev.wirecord.kafka.FindCoordinatorResponse_CoordinatorBuilder;
 import java.util.Optional;
 
-/** Tells clients which broker coordinates their groups and transactions. */
+/** Handles FindCoordinator. */
 public final class Coordinators implements Behaviour {
 
     private static final int FIRST_WITH_LIST = 4;
@@ -19,7 +19,7 @@ public final class Coordinators implements Behaviour {
 
     private final Cluster cluster;
 
-    /** Looks coordinators up in a cluster. */
+    /** Creates the handler for a cluster. */
     public Coordinators(Cluster cluster) {
         this.cluster = cluster;
     }

@@ -1,14 +1,14 @@
 package dev.wirecord.net.mock;
 
 /**
- * A broker as clients see it.
+ * The advertised address of a broker.
  *
- * @param id its number
- * @param host where it is reached
- * @param port its port
+ * @param id the node id
+ * @param host the host
+ * @param port the port
  */
 public record Node(int id, String host, int port) {
 
-    /** What Kafka says where there is no broker. */
+    /** Kafka's placeholder for a missing broker. */
     public static final Node NONE = new Node(-1, "", -1);
 }

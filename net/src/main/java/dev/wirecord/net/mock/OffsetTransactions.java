@@ -3,27 +3,27 @@ package dev.wirecord.net.mock;
 import dev.wirecord.conversation.KafkaError;
 
 /**
- * What the coordinator of groups needs of transactions, in which producers commit offsets (KIP-98). Such offsets count when
- * their transaction is committed.
+ * The group coordinator's view of transactions, for transactional offset commits (KIP-98). Such offsets take effect
+ * when their transaction commits.
  */
 public interface OffsetTransactions {
 
-    /** Is told of the end of transactions. */
+    /** A listener for the end of transactions. */
     interface Listener {
 
-        /** A transaction with offsets of a group has ended. Its offsets count now, or are dropped. */
+        /** Called when a transaction with offsets of a group ends, so that they take effect or are discarded. */
         void ended(String groupId, long producerId, boolean isCommitted);
     }
 
     /**
-     * Whether a producer may commit offsets of a group in its transaction now.
+     * Checks whether a producer may commit offsets of a group in its transaction.
      *
-     * @param addsGroup whether the group becomes part of the transaction with this, as from version 5 of TxnOffsetCommit on;
-     *     before that, AddOffsetsToTxn has to come first
+     * @param addsGroup whether this adds the group to the transaction, as from TxnOffsetCommit v5 on; earlier versions
+     *     require AddOffsetsToTxn first
      * @return NONE, or the error that the client gets
      */
     KafkaError admit(String transactionalId, long producerId, short producerEpoch, String groupId, boolean addsGroup);
 
-    /** Adds a listener, for as long as the cluster lives. */
+    /** Adds a listener for the lifetime of the cluster. */
     void onEnd(Listener listener);
 }

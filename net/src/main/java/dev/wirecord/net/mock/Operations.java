@@ -2,7 +2,7 @@ package dev.wirecord.net.mock;
 
 import java.util.stream.IntStream;
 
-/** What clients are told that they may do, which is everything: a bit for each operation, by the numbers of KIP-430. */
+/** The authorized operations bit fields (KIP-430). The mock allows all operations. */
 public final class Operations {
 
     private static final int READ = 3;
@@ -27,7 +27,7 @@ public final class Operations {
     public static final int ON_CLUSTER =
             bits(CREATE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE);
 
-    /** What a response has when the client did not ask. */
+    /** The value in a response if the client did not request authorized operations. */
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 
     private Operations() {}

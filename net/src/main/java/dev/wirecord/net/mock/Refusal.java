@@ -2,20 +2,20 @@ package dev.wirecord.net.mock;
 
 import dev.wirecord.conversation.KafkaError;
 
-/** A request, or a part of one, that a broker does not accept. One that leaves its behaviour fails the request as a whole. */
+/** Rejects a request, or a part of it, with a Kafka error code. If it escapes the handler, the whole request fails. */
 public class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final KafkaError error;
 
-    /** Refuses with an error, and a sentence that the client may show. */
+    /** Creates an exception with an error code and the error message for the client. */
     public Refusal(KafkaError error, String reason) {
         super(reason, null, false, false);
         this.error = error;
     }
 
-    /** What the client is told. */
+    /** Returns the error for the response. */
     public KafkaError error() {
         return error;
     }

@@ -68,7 +68,7 @@ final class Call<R> {
         spinWait.recordResponse(sentAt);
         try {
             response.complete(decoder.apply(frame));
-        } catch (Throwable e) { // whatever it is, the sender must not wait for ever
+        } catch (Throwable e) { // whatever fails, the caller must not wait forever
             response.completeExceptionally(e);
         }
     }

@@ -132,7 +132,7 @@ public final class InFlightRequests {
         return correlationIds.getAndIncrement();
     }
 
-    /** Sends a request, now or in its turn. Its future fails at once when the connection has ended. */
+    /** Sends or queues a request. Its future fails at once if the connection is closed. */
     public <R> CompletableFuture<R> send(Call<R> call, ByteBuffer frame) {
         try {
             enqueue(call, frame).ifPresent(alone -> run(() -> write(List.of(alone))));
@@ -142,7 +142,7 @@ public final class InFlightRequests {
         return call.response();
     }
 
-    /** Queues a request, or returns it where the caller may write it itself. */
+    /** Queues a request, or returns it if the caller may write it directly. */
     private synchronized Optional<Exchange> enqueue(Call<?> call, ByteBuffer frame) throws IOException {
         boolean isAlone = pending.isEmpty() && gate == null && frame.remaining() <= MAX_DIRECT_WRITE_BYTES;
         Exchange exchange = register(call, frame);
@@ -192,7 +192,7 @@ public final class InFlightRequests {
         }
     }
 
-    /** Writes each frame in one go, so that those of several threads do not mix. */
+    /** Writes each frame in one call, so that frames from several threads do not interleave. */
     private void write(List<Exchange> exchanges) throws IOException {
         if (gate != null) {
             unconfirmed.add(exchanges);
@@ -214,7 +214,7 @@ public final class InFlightRequests {
         }
     }
 
-    /** Lets the reader fail first, because a TLS alert says more than a broken pipe. */
+    /** Lets the reader fail first, because a TLS alert is more informative than a broken pipe. */
     private void awaitTlsAlert() {
         try {
             if (errors.isTlsUnconfirmed()) {
@@ -225,7 +225,7 @@ public final class InFlightRequests {
         }
     }
 
-    /** Waits for requests; there are none when the connection has ended. */
+    /** Waits for queued requests; returns none if the connection is closed. */
     private synchronized List<Exchange> takeUnsent() throws InterruptedException {
         while (unsent.isEmpty() && failure == null) {
             wait();

@@ -46,7 +46,7 @@ public final class RequestSender {
      * Sends a request.
      *
      * @param responseType the record that the registry has for the response
-     * @throws dev.wirecord.error.KafkaCodecException when the request cannot be written
+     * @throws dev.wirecord.error.KafkaCodecException if the request cannot be encoded
      */
     public <R> CompletableFuture<R> call(Object request, Class<R> responseType, int version) {
         MessageCodec<?> codec = registry.codec(request.getClass());

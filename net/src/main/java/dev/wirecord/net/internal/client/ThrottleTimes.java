@@ -40,7 +40,7 @@ final class ThrottleTimes {
         try {
             return readers.computeIfAbsent(key, unused -> findReader(id)).applyAsInt(frame);
         } catch (KafkaCodecException e) {
-            // Whoever decodes the response reports this. It must not close the connection.
+            // The decoder of the response reports this. It must not close the connection.
             return 0;
         }
     }

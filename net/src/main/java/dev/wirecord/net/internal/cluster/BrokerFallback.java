@@ -31,12 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
-/** One broker of a mock, below its rules. */
+/** The built-in request handling of one mock broker, which applies after its rules. */
 final class BrokerFallback implements Fallback {
 
     private static final Logger LOG = System.getLogger(BrokerFallback.class.getName());
 
-    /** What clients and their versions may be called (KIP-511). */
+    /** The valid client software names and versions (KIP-511). */
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?");
 
     private static final int FIRST_WITH_SOFTWARE = 3;
@@ -93,7 +93,7 @@ final class BrokerFallback implements Fallback {
         if (!isNamed || knowsCluster != (request.nodeId() != -1)) {
             return KafkaError.INVALID_REQUEST;
         }
-        // A client that means another cluster or broker has to start anew from its bootstrap servers (KIP-1242).
+        // A client that expects another cluster or broker must rebootstrap (KIP-1242).
         return knowsCluster && !(clusterId.equals(request.clusterId()) && request.nodeId() == broker)
                 ? KafkaError.REBOOTSTRAP_REQUIRED
                 : KafkaError.NONE;

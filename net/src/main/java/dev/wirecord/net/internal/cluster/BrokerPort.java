@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * The port of one broker of a mock. A stopped broker keeps it, as another program could take it otherwise, and ends all
- * connections that come.
+ * The port of one mock broker. A stopped broker keeps it bound, so that no other program can take it, and closes all
+ * incoming connections.
  */
 final class BrokerPort {
 
@@ -25,7 +25,7 @@ final class BrokerPort {
     private final Set<Transport> clients = new HashSet<>();
     private boolean isOpen;
 
-    /** Takes a port, which ends all connections at first. */
+    /** Binds a port, which closes all connections until it is opened. */
     BrokerPort(ListenerConfig listener, Acceptor.Session session, Executor threads, ClusterLock lock)
             throws IOException {
         this.lock = lock;
@@ -48,7 +48,7 @@ final class BrokerPort {
         return acceptor.address();
     }
 
-    /** The broker as clients are told of it. */
+    /** Returns the node that is advertised to clients. */
     Node node(int id) {
         return new Node(id, address().host(), address().port());
     }
@@ -65,7 +65,7 @@ final class BrokerPort {
         return connected;
     }
 
-    /** Gives the port back. */
+    /** Releases the port. */
     void close() {
         acceptor.close();
     }

@@ -87,7 +87,7 @@ public final class BrokerPorts {
         return ports.get(broker - 1);
     }
 
-    /** The broker as clients are told of it. */
+    /** Returns the node that is advertised to clients. */
     public Node node(int broker) {
         return port(broker).node(broker);
     }
@@ -102,7 +102,7 @@ public final class BrokerPorts {
         return port(broker).shut();
     }
 
-    /** The addresses of all brokers, whether they run or not. */
+    /** Returns the addresses of all brokers, including stopped ones. */
     public String addresses() {
         return ports.stream().map(port -> port.address().toString()).collect(Collectors.joining(","));
     }

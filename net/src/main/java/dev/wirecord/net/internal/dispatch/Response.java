@@ -37,7 +37,7 @@ public sealed interface Response {
     /** Closes the connection after the earlier responses, and after a fragment of this one unless that is null. */
     record Close(@Nullable ByteBuffer fragment) implements Response {}
 
-    /** A response that is written while it arrives from upstream; its size includes the size prefix. */
+    /** A response that is streamed from upstream; its size includes the size prefix. */
     record Streamed(int size, Source source) implements Response {}
 
     /** The bytes of a {@link Streamed} response. */

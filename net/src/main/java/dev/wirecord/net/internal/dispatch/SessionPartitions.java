@@ -22,7 +22,10 @@ final class SessionPartitions {
     private final Map<TopicKey, Set<Integer>> partitions = new HashMap<>();
     private int count;
 
-    /** A full request that has not been applied yet. Clients without sessions send only those, and no rule may ever ask. */
+    /**
+     * A full request that has not been applied yet. Clients without sessions send only those, and no rule may ever need
+     * the partitions.
+     */
     private @Nullable FetchRequest deferred;
 
     void update(FetchRequest request) {

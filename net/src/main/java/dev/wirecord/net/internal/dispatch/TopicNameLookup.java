@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Resolves topic ids for the rules of one connection. It asks on that connection, which is authenticated, and below the rules, so
- * that neither they nor the exchanges see the request.
+ * Resolves topic ids for the rules of one connection. It queries Metadata on that connection, which is authenticated,
+ * and below the rules, so that neither they nor the exchanges see the request.
  */
 final class TopicNameLookup {
 

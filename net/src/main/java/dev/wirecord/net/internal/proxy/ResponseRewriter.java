@@ -91,7 +91,7 @@ final class ResponseRewriter {
                 && !dispatcher.log().hasListeners();
     }
 
-    /** Forwards the current frame while it arrives, and returns a copy if it is small enough to keep. */
+    /** Streams the current frame, and returns a copy if it is small enough to keep. */
     Optional<ByteBuffer> stream(Request request, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
         ByteBuffer copy = size <= MAX_KEPT_BYTES && dispatcher.log().keepsHistory() ? ByteBuffer.allocate(size) : null;

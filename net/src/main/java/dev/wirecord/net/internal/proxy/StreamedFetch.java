@@ -11,15 +11,14 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Passes a Fetch response on while it arrives, without the addresses of new leaders. They come last, when the size of the frame
- * has left already, so others cannot take their place. Their tag becomes one that clients do not know, and these ask for
- * Metadata instead.
+ * Streams a Fetch response and hides the addresses of new leaders. They come last, after the frame size has been sent,
+ * so they cannot be rewritten. Their tag is replaced with an unknown one, and clients refresh their metadata instead.
  */
 final class StreamedFetch {
 
     private static final String ADDRESSES = "NodeEndpoints";
 
-    /** As long as the tag of the addresses, and far above all that there are. */
+    /** Has the same encoded length as the addresses' tag, and is far above all tags in use. */
     private static final int UNKNOWN_TAG = 127;
 
     private final int version;
@@ -30,7 +29,10 @@ final class StreamedFetch {
         this.frame = frame;
     }
 
-    /** Passes on all that can have addresses. The rest of the frame is left, and all of it in versions without them. */
+    /**
+     * Streams the part of the frame that can contain addresses, and leaves the rest unread. In versions without
+     * addresses it reads nothing.
+     */
     static void pass(MessageSchema response, int version, StreamedFrame frame) throws IOException {
         if (response.body().fields().stream().anyMatch(field -> isAddresses(field, version))) {
             StreamedFetch walk = new StreamedFetch(version, frame);
@@ -53,7 +55,7 @@ final class StreamedFetch {
         tagSection(struct.fields());
     }
 
-    /** Whether a value follows: only a struct that may be null says so by a byte of its own. */
+    /** Returns whether a value follows. Only a nullable struct has a separate null marker. */
     private boolean isThere(FieldSchema field) throws IOException {
         if (!(field.type() instanceof StructSchema) || !field.isNullable(version)) {
             return true;
@@ -89,7 +91,7 @@ final class StreamedFetch {
         return varint(frame.read());
     }
 
-    /** Passes a varint on whose first byte has been read. */
+    /** Streams a varint whose first byte has been read. */
     private int varint(int first) throws IOException {
         int value = 0;
         int each = first;

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 final class Upstream implements RuleChain.Terminal {
     private static final Logger LOG = System.getLogger(Upstream.class.getName());
 
-    /** Larger responses are forwarded while they arrive, unless something needs all of them. */
+    /** Larger responses are streamed, unless something needs all of them. */
     private static final int MAX_BUFFERED_BYTES = 1 << 16;
 
     /** How long a broker gets to read the last acks=0 requests of a client. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The versions of each API in the releases of Kafka, of which patches count as one: they rarely differ. */
+/** The API versions of each Kafka release. Patch releases count as one, because they rarely differ. */
 public final class Releases {
 
     private static final String INDENT = "  ";
@@ -25,12 +25,12 @@ public final class Releases {
 
     private static final List<String> NAMES = List.of(LINES.get(0).split(" "));
 
-    /** For each API what it was from a release on, by the place of the release in the list. */
+    /** For each API, its versions from a release on, keyed by the index of that release. */
     private static final Map<String, NavigableMap<Integer, ReleasedApi>> APIS = read();
 
     private Releases() {}
 
-    /** The names of the releases, such as 3.6, the oldest first. */
+    /** Returns the release names, such as 3.6, oldest first. */
     public static List<String> names() {
         return NAMES;
     }
@@ -42,13 +42,13 @@ public final class Releases {
                 .findFirst();
     }
 
-    /** The APIs that any release has, by key. */
+    /** Returns the names of the APIs of all releases, ordered by key. */
     public static List<String> apis() {
         return List.copyOf(APIS.keySet());
     }
 
     /**
-     * The APIs of a release, by key.
+     * Returns the APIs of a release, ordered by key.
      *
      * @param release one of the {@link #names}
      */
@@ -64,7 +64,7 @@ public final class Releases {
         return Objects.requireNonNull(APIS.get(name)).firstEntry().getValue().apiKey();
     }
 
-    /** An API in a release; empty when the release lacks it. */
+    /** Returns an API as of a release; empty if the release lacks it. */
     public static Optional<ReleasedApi> api(String name, String release) {
         return Optional.ofNullable(APIS.get(name))
                 .map(history -> history.floorEntry(NAMES.indexOf(release)))
@@ -73,8 +73,8 @@ public final class Releases {
     }
 
     /**
-     * When a version of an API came, in words: {@code since 2.4}, {@code before 0.11} or {@code unstable}. A version counts
-     * from the release that offers it without being configured to.
+     * Describes when an API version was introduced: {@code since 2.4}, {@code before 0.11} or {@code unstable}. A
+     * version counts from the release that offers it by default.
      *
      * @param api the name of the API
      * @return empty for an API or a version that no release has
@@ -83,7 +83,7 @@ public final class Releases {
         NavigableMap<Integer, ReleasedApi> history = APIS.getOrDefault(api, new TreeMap<>());
         for (Map.Entry<Integer, ReleasedApi> entry : history.entrySet()) {
             if (entry.getValue().stable().contains(version)) {
-                // What the oldest release has may be older still.
+                // The versions of the oldest known release may be older still.
                 return entry.getKey() == 0 ? "before " + NAMES.get(1) : "since " + NAMES.get(entry.getKey());
             }
         }
@@ -99,8 +99,8 @@ public final class Releases {
     }
 
     /**
-     * A line for each API with its key and name, and indented ones for the releases that changed it: the release, its
-     * versions, the stable ones, and the listeners.
+     * Parses the release table. It has a line for each API with its key and name, followed by an indented line for each
+     * release that changed it: the release, its versions, the stable ones, and the listeners.
      */
     private static Map<String, NavigableMap<Integer, ReleasedApi>> read() {
         Map<String, NavigableMap<Integer, ReleasedApi>> apis = new LinkedHashMap<>();

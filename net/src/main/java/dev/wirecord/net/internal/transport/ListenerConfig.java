@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The config of a listening port.
  *
  * @param address the bind address; port 0 picks a free port
- * @param advertisedHost the host that clients are told, or null for that of the bind address
- * @param advertisedPort the port that clients are told, or 0 for the bound port
+ * @param advertisedHost the advertised host, or null for that of the bind address
+ * @param advertisedPort the advertised port, or 0 for the bound port
  * @param tls null for plaintext
  * @param requiresClientCertificates whether TLS is mutual
  * @param limits the limits on clients
@@ -71,7 +71,7 @@ public record ListenerConfig(
                 connections);
     }
 
-    /** Returns the address that clients are told, given the bound port. */
+    /** Returns the advertised address, given the bound port. */
     Endpoint advertised(int port) {
         InetAddress here = address.getAddress();
         String host = (here.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : here).getHostAddress();

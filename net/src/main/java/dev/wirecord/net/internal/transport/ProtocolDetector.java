@@ -5,19 +5,19 @@ import java.net.ProtocolException;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
-/** Recognizes who does not speak Kafka's protocol, or speaks TLS where nobody expects it, by the first bytes that it says. */
+/** Detects from its first bytes a peer that uses HTTP, or TLS on a plaintext connection. */
 public final class ProtocolDetector {
 
-    /** {@code HTTP}, which is 1,213,486,160 as the size of a frame. */
+    /** {@code HTTP}, which is 1,213,486,160 as a frame size. */
     private static final int HTTP = 0x48545450;
 
-    /** An alert, and the first byte of a version of TLS: at least 352,518,912 as the size of a frame. */
+    /** The TLS alert record type and major version: at least 352,518,912 as a frame size. */
     private static final int TLS_ALERT = 0x1503;
 
-    /** A handshake, and the first byte of a version of TLS: at least 369,295,360 as the size of a frame. */
+    /** The TLS handshake record type and major version: at least 369,295,360 as a frame size. */
     private static final int TLS_HANDSHAKE = 0x1603;
 
-    /** {@code GET}, {@code HEAD}, {@code POST} and what HTTP/2 begins with, as browsers and health checks say. */
+    /** {@code GET}, {@code HEAD}, {@code POST} and the HTTP/2 preface, as sent by browsers and health checks. */
     private static final Set<Integer> HTTP_REQUESTS = Set.of(0x47455420, 0x48454144, 0x504f5354, 0x50524920);
 
     private ProtocolDetector() {}
@@ -42,7 +42,7 @@ public final class ProtocolDetector {
         }
     }
 
-    /** Whether a connection ended because its sides do not understand each other, and not because one of them was gone. */
+    /** Returns whether a connection failed because of a protocol mismatch, rather than a disconnect. */
     public static boolean isReason(Throwable e) {
         return e instanceof ProtocolException || (e instanceof SSLException && !(e.getCause() instanceof IOException));
     }

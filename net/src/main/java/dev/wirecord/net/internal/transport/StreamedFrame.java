@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A frame on its way from one socket to another, which need not be there as a whole. */
+/** A frame that is streamed from one socket to another without being buffered whole. */
 public final class StreamedFrame {
 
     private static final int SLICE = 1 << 16;
@@ -20,11 +20,11 @@ public final class StreamedFrame {
     private int left;
 
     /**
-     * Passes on the size prefix.
+     * Writes the size prefix.
      *
-     * @param in where the rest of the frame arrives
-     * @param size how much that is
-     * @param copy takes the whole frame, too, or null
+     * @param in the source of the rest of the frame
+     * @param size the size of that rest
+     * @param copy also receives the whole frame, unless it is null
      */
     StreamedFrame(FrameInput in, int size, OutputStream out, @Nullable ByteBuffer copy) throws IOException {
         this.in = in;
@@ -35,7 +35,7 @@ public final class StreamedFrame {
         write(ByteBuffer.allocate(Integer.BYTES).putInt(size).array(), Integer.BYTES);
     }
 
-    /** Reads a byte, which is for the caller to write. */
+    /** Reads a byte without forwarding it; the caller writes it. */
     public int read() throws IOException {
         requireLeft(1);
         int value = in.read();
@@ -57,7 +57,7 @@ public final class StreamedFrame {
         }
     }
 
-    /** Passes bytes on. */
+    /** Forwards bytes. */
     public void pass(int count) throws IOException {
         requireLeft(count);
         for (int rest = count; rest > 0; ) {
@@ -68,13 +68,13 @@ public final class StreamedFrame {
         }
     }
 
-    /** Passes on all that is left. */
+    /** Forwards the rest of the frame. */
     public void end() throws IOException {
         pass(left);
         out.flush();
     }
 
-    /** A frame that claims to have more in it than its size must not take bytes of the next one. */
+    /** Rejects a length beyond the end of the frame, which would consume bytes of the next one. */
     private void requireLeft(int count) {
         if (count < 0 || count > left) {
             throw new MalformedMessageException("a length of " + count, size - left, left);

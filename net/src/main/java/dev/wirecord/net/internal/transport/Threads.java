@@ -3,7 +3,7 @@ package dev.wirecord.net.internal.transport;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Threads that wait for sockets, and keep no program from ending. */
+/** Creates daemon threads for socket I/O. */
 public final class Threads {
 
     private Threads() {}

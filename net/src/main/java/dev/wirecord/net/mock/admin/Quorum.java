@@ -17,14 +17,14 @@ import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.topic.Topic;
 import java.util.List;
 
-/** Describes the controllers (KIP-595). All brokers that run are controllers, too, and the first one is active. */
+/** Handles DescribeQuorum (KIP-595). Every running broker is also a controller, and the first is the active one. */
 public final class Quorum implements Behaviour {
 
     private static final int FIRST_WITH_NODES = 2;
 
     private final Cluster cluster;
 
-    /** Describes those of a cluster. */
+    /** Creates the handler for a cluster. */
     public Quorum(Cluster cluster) {
         this.cluster = cluster;
     }

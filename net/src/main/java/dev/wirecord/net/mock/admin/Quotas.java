@@ -28,10 +28,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the quotas that administrators give to users and clients (KIP-546). Nobody is slowed down by them. */
+/** Stores client quotas (KIP-546), without enforcing them. */
 public final class Quotas implements Behaviour {
 
-    /** How a question names the users or clients that it is about. */
+    /** The match types of a DescribeClientQuotas filter. */
     private static final byte EXACT = 0;
 
     private static final byte DEFAULT = 1;
@@ -40,7 +40,7 @@ public final class Quotas implements Behaviour {
     private static final String ADDRESS = "ip";
     private static final Set<String> USERS = Set.of("user", "client-id");
 
-    /** The quotas of users and clients, with their greatest values; those that have one are whole numbers. */
+    /** The maximum value of each user and client quota. A quota with a finite maximum must be an integer. */
     private static final Map<String, Double> OF_USERS = Map.of(
             "producer_byte_rate",
             (double) Long.MAX_VALUE,
@@ -51,17 +51,17 @@ public final class Quotas implements Behaviour {
             "controller_mutation_rate",
             Double.POSITIVE_INFINITY);
 
-    /** The same of addresses. */
+    /** The maximum value of each IP quota. */
     private static final Map<String, Double> OF_ADDRESSES =
             Map.of("connection_creation_rate", (double) Integer.MAX_VALUE);
 
-    /** An address or the name of a machine. Brokers look names up, too. */
+    /** An IP address or host name, which brokers also resolve. */
     private static final Pattern MACHINE = Pattern.compile("[\\w.:-]+");
 
-    /** The quotas, by what they are for: the names by their types, where a default has none. */
+    /** The quotas by entity. An entity maps entity types to names; a default entity has no name. */
     private final Map<Map<String, Optional<String>>, Map<String, Double>> quotas = new LinkedHashMap<>();
 
-    /** No quotas. */
+    /** Creates an empty quota store. */
     public Quotas() {}
 
     @Override
@@ -208,7 +208,7 @@ public final class Quotas implements Behaviour {
         }
     }
 
-    /** The quotas that somebody can have, with their greatest values. */
+    /** Returns the quota keys that are valid for an entity, with their maximum values. */
     private static Map<String, Double> greatestValues(Map<String, Optional<String>> entity) {
         boolean isNamed = !entity.isEmpty() && !entity.containsValue(Optional.of(""));
         if (isNamed && USERS.containsAll(entity.keySet())) {

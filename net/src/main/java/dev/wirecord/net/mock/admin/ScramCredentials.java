@@ -26,10 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Keeps which users administrators give passwords to (KIP-554). Who may log in is for the test to say. */
+/** Stores the metadata of SCRAM credentials (KIP-554). Authentication does not use it, but the builder's users. */
 public final class ScramCredentials implements Behaviour {
 
-    /** SCRAM-SHA-256 and SCRAM-SHA-512, by Kafka's numbers. */
+    /** Kafka's ids of SCRAM-SHA-256 and SCRAM-SHA-512. */
     private static final Set<Byte> MECHANISMS = Set.of((byte) 1, (byte) 2);
 
     private static final int FEWEST_ITERATIONS = 4096;
@@ -38,7 +38,7 @@ public final class ScramCredentials implements Behaviour {
     /** The iterations, by user and mechanism. */
     private final Map<String, Map<Byte, Integer>> users = new TreeMap<>();
 
-    /** No users. */
+    /** Creates an empty credential store. */
     public ScramCredentials() {}
 
     @Override
@@ -109,7 +109,7 @@ public final class ScramCredentials implements Behaviour {
                 .build();
     }
 
-    /** The names that a request has more than once, which fails for them. */
+    /** Returns the user names that occur more than once in a request, which fails for them. */
     private static Set<String> repeated(Collection<String> names) {
         Set<String> once = new HashSet<>();
         Set<String> repeated = new HashSet<>();

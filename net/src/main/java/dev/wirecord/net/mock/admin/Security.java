@@ -13,10 +13,10 @@ import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Refusal;
 
-/** Refuses what brokers refuse as well when they check no rights and know no tokens. */
+/** Rejects the ACL and delegation token APIs, like a broker without an authorizer and a token secret key. */
 public final class Security implements Behaviour {
 
-    /** No rights and no tokens. */
+    /** Creates the handler. */
     public Security() {}
 
     @Override

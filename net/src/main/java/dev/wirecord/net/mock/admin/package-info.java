@@ -1,4 +1,4 @@
-/** What administrators ask about quotas, users and controllers. */
+/** The admin APIs for quotas, credentials, ACLs and the controller quorum. */
 @NullMarked
 package dev.wirecord.net.mock.admin;
 

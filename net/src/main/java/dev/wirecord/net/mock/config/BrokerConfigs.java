@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The options of brokers. Those that only tune a broker are kept and do nothing, and topics get what is set for all brokers. No
- * others can be changed.
+ * The broker configs. Tuning configs are stored without effect, and topics inherit the cluster-wide defaults. All other
+ * configs are read-only.
  */
 public final class BrokerConfigs implements Configured {
 
-    /** The name of all brokers together. */
+    /** The resource name of the cluster-wide defaults. */
     private static final String ALL = "";
 
     private final Cluster cluster;
@@ -32,11 +32,11 @@ public final class BrokerConfigs implements Configured {
     private final Map<String, Map<String, String>> changed = new HashMap<>();
 
     /**
-     * The options of a cluster's brokers, which have defaults for those of topics and groups.
+     * Creates the broker configs, which include the defaults for topic and group configs.
      *
-     * @param protocol what they speak, such as "PLAINTEXT"
-     * @param common the values that all of them were started with
-     * @param topics gets what is set for all brokers
+     * @param protocol the security protocol, such as "PLAINTEXT"
+     * @param common the static configs of all brokers
+     * @param topics receives the cluster-wide defaults
      */
     public BrokerConfigs(
             Cluster cluster,
@@ -61,10 +61,10 @@ public final class BrokerConfigs implements Configured {
         topics.accept(new BrokerDefaults(changed.getOrDefault(ALL, Map.of()), common));
     }
 
-    /** Options by the names that brokers have for their defaults. */
+    /** Returns config definitions by the names of their broker defaults. */
     private static Map<String, Option> defaults(Options options) {
         return options.all().stream()
-                // Nobody can be in a group of Kafka Streams here.
+                // The mock has no streams groups.
                 .filter(option -> option.brokerName() != null && !option.name().startsWith("streams."))
                 .collect(Collectors.toMap(option -> String.valueOf(option.brokerName()), option -> option));
     }
@@ -102,7 +102,7 @@ public final class BrokerConfigs implements Configured {
         try {
             options.require(values);
         } catch (Refusal e) {
-            // As Kafka does for brokers alone.
+            // Kafka uses this error code only for broker configs.
             throw new Refusal(KafkaError.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
         if (!isTrial) {
@@ -138,7 +138,7 @@ public final class BrokerConfigs implements Configured {
         Map<String, String> started = started(cluster.running(caller.broker()).orElse(Node.NONE));
         return options.all().stream()
                 .map(option -> describe(option, own, ofAll, started))
-                // As with Kafka, limits for moving partitions are there only when somebody has set them.
+                // As in Kafka, replication throttles are listed only if they are set.
                 .filter(setting -> setting.value() != null || !BrokerOptions.isTuning(setting.option()))
                 .toList();
     }

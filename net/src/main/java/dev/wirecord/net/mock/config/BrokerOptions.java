@@ -8,12 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The options of brokers that say something true about the mock. Kafka has hundreds more, for machines, disks and replication.
- */
+/** The broker configs that apply to the mock. Kafka has hundreds more, for hosts, disks and replication. */
 final class BrokerOptions {
 
-    /** What administrators tune, which no client notices here. */
+    /** Tuning configs, which have no effect on clients of the mock. */
     private static final List<Option> TUNING = List.of(
             number("background.threads", null, OptionType.INT, "10", 1),
             number("num.io.threads", null, OptionType.INT, "8", 1),
@@ -26,12 +24,12 @@ final class BrokerOptions {
             number("log.cleaner.io.buffer.size", null, OptionType.INT, "524288", 0),
             number("log.cleaner.io.max.bytes.per.second", null, OptionType.DOUBLE, "1.7976931348623157E308", 0),
             number("log.cleaner.threads", null, OptionType.INT, "1", 0),
-            // Tools that move partitions set these for as long as they do so.
+            // Reassignment tools set these for the duration of a reassignment.
             number("leader.replication.throttled.rate", null, OptionType.LONG, null, 0),
             number("follower.replication.throttled.rate", null, OptionType.LONG, null, 0),
             number("replica.alter.log.dirs.io.max.bytes.per.second", null, OptionType.LONG, null, 0));
 
-    /** Without these, brokers go by others that count hours or minutes. */
+    /** If these are unset, brokers fall back to the configs in hours or minutes. */
     static final Set<String> WITHOUT_DEFAULT =
             Set.of("log.flush.interval.ms", "log.retention.ms", "log.roll.jitter.ms", "log.roll.ms");
 
@@ -93,7 +91,7 @@ final class BrokerOptions {
         return number(name, null, OptionType.INT, defaultValue, min);
     }
 
-    /** Those of brokers themselves, and their defaults for topics and groups. */
+    /** Returns the brokers' own configs together with their defaults for topics and groups. */
     static Options with(Collection<Option> defaults) {
         List<Option> all = new ArrayList<>(TUNING);
         all.addAll(FIXED);
@@ -103,7 +101,7 @@ final class BrokerOptions {
         return new Options(all);
     }
 
-    /** Whether an option can be changed without any effect. */
+    /** Returns whether a config can be changed without any effect. */
     static boolean isTuning(Option option) {
         return TUNING.contains(option);
     }

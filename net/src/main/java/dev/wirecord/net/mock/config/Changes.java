@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Changes some options and leaves the others as they are (KIP-339). */
+/** Applies incremental config changes (KIP-339). */
 final class Changes {
 
     private static final int SET = 0;
@@ -20,9 +20,9 @@ final class Changes {
     private Changes() {}
 
     /**
-     * The values after the changes, which may not be valid.
+     * Returns the values after the changes, without validating them.
      *
-     * @throws Refusal when a change makes no sense
+     * @throws Refusal if an operation is invalid
      */
     static Map<String, String> apply(Configured kind, Map<String, String> values, List<AlterableConfig> changes) {
         if (changes.stream().map(AlterableConfig::name).distinct().count() < changes.size()) {
@@ -38,7 +38,7 @@ final class Changes {
                 changed.put(change.name(), change.value());
             } else {
                 Option option = kind.options().find(change.name());
-                // Kafka does not know which options of groups are lists.
+                // Kafka does not know which group configs are lists.
                 if (option.type() != OptionType.LIST || kind.type() == ResourceType.GROUP) {
                     throw new Refusal(
                             KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + option.name());

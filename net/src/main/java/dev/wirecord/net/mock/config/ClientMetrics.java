@@ -5,7 +5,7 @@ import static dev.wirecord.net.mock.config.Option.words;
 
 import java.util.List;
 
-/** What administrators want to know of clients (KIP-714). It is kept, and no client is asked. */
+/** Stores client metrics subscriptions (KIP-714). No metrics are requested from clients. */
 public final class ClientMetrics {
 
     private static final Options OPTIONS = new Options(List.of(
@@ -15,7 +15,7 @@ public final class ClientMetrics {
 
     private ClientMetrics() {}
 
-    /** No subscriptions. */
+    /** Creates an empty subscription store. */
     public static Configured configs() {
         return new StoredConfigs(ResourceType.CLIENT_METRICS, OPTIONS, values -> {});
     }

@@ -34,19 +34,19 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, describes and changes the options of all that has some. */
+/** Lists, describes and alters the configs of all resource types. */
 public final class Configs implements Behaviour {
 
     private static final int FIRST_LIST_OF_ALL_TYPES = 1;
 
-    /** How a change of one resource ended. */
+    /** The result of altering one resource. */
     private record Outcome(KafkaError error, @Nullable String message) {}
 
     private record Resource(byte type, String name) {}
 
     private final List<Configured> all;
 
-    /** Answers for everything that has options. */
+    /** Creates the handler for the given resource types. */
     public Configs(List<Configured> all) {
         this.all = List.copyOf(all);
     }

@@ -6,45 +6,45 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Everything of one type that has options, such as all topics. */
+/** The configs of all resources of one type, such as all topics. */
 public interface Configured {
 
-    /** What has the options. */
+    /** Returns the resource type. */
     ResourceType type();
 
-    /** The options. */
+    /** Returns the config definitions. */
     Options options();
 
-    /** The names of those that there are. */
+    /** Returns the names of the existing resources. */
     Collection<String> names();
 
     /**
-     * The values that were set for one of them.
+     * Returns the configs that are set on a resource.
      *
-     * @throws Refusal when there is none of that name
+     * @throws Refusal if the resource does not exist
      */
     Map<String, String> values(String name, Caller caller);
 
     /**
-     * Sets all values of one of them, in place of those that it had.
+     * Replaces all configs of a resource.
      *
-     * @param isTrial whether only to check them
-     * @throws Refusal when it cannot have them
+     * @param isTrial whether to validate only
+     * @throws Refusal if the configs are invalid
      */
     void configure(String name, Map<String, String> values, boolean isTrial, Caller caller);
 
-    /** What they get from all brokers where they have no value of their own, by the names that brokers have for it. */
+    /** Returns the broker defaults that apply where a resource has no value of its own. */
     default BrokerDefaults inherited() {
         return BrokerDefaults.NONE;
     }
 
-    /** Forgets what was set for those that are always there. */
+    /** Clears the configs of resources that always exist. */
     default void reset() {}
 
     /**
-     * All options of one of them with their values.
+     * Describes all configs of a resource.
      *
-     * @throws Refusal when there is none of that name
+     * @throws Refusal if the resource does not exist
      */
     default List<Setting> describe(String name, Caller caller) {
         Map<String, String> values = values(name, caller);

@@ -8,14 +8,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The loggers of brokers. The mock has none that administrators could set. */
+/** The broker loggers. The mock has no configurable ones. */
 public final class Loggers implements Configured {
 
     private static final Options NONE = new Options(List.of());
 
     private final Cluster cluster;
 
-    /** Those of a cluster's brokers. */
+    /** Creates the logger resources of a cluster. */
     public Loggers(Cluster cluster) {
         this.cluster = cluster;
     }

@@ -11,15 +11,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An option, whatever has it.
+ * The definition of a config of any resource type.
  *
- * @param name its name
- * @param brokerName what brokers call the default for it, or null when they have none
- * @param type what its values are
- * @param defaultValue the value where nobody sets one, which may be none
- * @param smallest the smallest number; not for other types
- * @param largest the largest number; not for other types
- * @param allowed the words that it may have; empty when there are more
+ * @param name the config name
+ * @param brokerName the name of its broker default, or null if there is none
+ * @param type the value type
+ * @param defaultValue the default value, if any
+ * @param smallest the minimum, for numeric types only
+ * @param largest the maximum, for numeric types only
+ * @param allowed the valid values; empty if they are unrestricted
  */
 public record Option(
         String name,
@@ -30,33 +30,33 @@ public record Option(
         double largest,
         Set<String> allowed) {
 
-    /** An option that is a number, and not too small. */
+    /** Defines a numeric config with a minimum. */
     public static Option number(
             String name, @Nullable String brokerName, OptionType type, @Nullable String value, double smallest) {
         return new Option(name, brokerName, type, value, smallest, Double.MAX_VALUE, Set.of());
     }
 
-    /** An option that is true or false, text, or a list. */
+    /** Defines a boolean, string or list config. */
     public static Option words(
             String name, @Nullable String brokerName, OptionType type, @Nullable String value, String... allowed) {
         return new Option(name, brokerName, type, value, 0, 0, Set.of(allowed));
     }
 
-    /** The same with a limit. */
+    /** Returns this definition with a maximum. */
     public Option atMost(double newLargest) {
         return new Option(name, brokerName, type, defaultValue, smallest, newLargest, allowed);
     }
 
-    /** The default that brokers have for it, as an option of theirs. */
+    /** Returns the definition of this config's broker default. */
     Option ofBroker() {
         String value = BrokerOptions.WITHOUT_DEFAULT.contains(requireNonNull(brokerName)) ? null : defaultValue;
         return new Option(brokerName, null, type, value, smallest, largest, allowed);
     }
 
     /**
-     * Checks a value.
+     * Validates a value.
      *
-     * @throws Refusal when the option cannot have it
+     * @throws Refusal if it is invalid
      */
     void require(String value) {
         if (!accepts(value)) {
@@ -100,7 +100,7 @@ public record Option(
         }
     }
 
-    /** The elements of a list, which are separated by commas. */
+    /** Splits a comma-separated list. */
     public static List<String> elements(String list) {
         return Arrays.stream(list.split(","))
                 .map(String::strip)

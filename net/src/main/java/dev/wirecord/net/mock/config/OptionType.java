@@ -1,18 +1,18 @@
 package dev.wirecord.net.mock.config;
 
-/** The types of options, with the numbers that DescribeConfigs has for them. */
+/** The config types, with their ids in DescribeConfigs. */
 public enum OptionType {
     /** True or false. */
     BOOLEAN(1),
-    /** Text, or one of some words. */
+    /** A string, possibly from a fixed set. */
     STRING(2),
-    /** A number of 32 bits. */
+    /** A 32-bit integer. */
     INT(3),
-    /** A number of 64 bits. */
+    /** A 64-bit integer. */
     LONG(5),
-    /** A number with a fraction. */
+    /** A floating-point number. */
     DOUBLE(6),
-    /** Elements with commas between them. */
+    /** A comma-separated list. */
     LIST(7);
 
     private final int id;
@@ -21,7 +21,7 @@ public enum OptionType {
         this.id = id;
     }
 
-    /** Its number. */
+    /** Returns the id in DescribeConfigs. */
     public byte id() {
         return (byte) id;
     }

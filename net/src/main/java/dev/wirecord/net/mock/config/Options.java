@@ -10,25 +10,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All options that something has. */
+/** The config definitions of one resource type. */
 public final class Options {
 
     private final Map<String, Option> byName = new LinkedHashMap<>();
 
-    /** Some options, in the order in which they are told. */
+    /** Creates a set of definitions, in the order in which they are described. */
     public Options(List<Option> all) {
         all.forEach(option -> byName.put(option.name(), option));
     }
 
-    /** All of them. */
+    /** Returns all definitions. */
     public Collection<Option> all() {
         return Collections.unmodifiableCollection(byName.values());
     }
 
     /**
-     * The option of that name.
+     * Returns the definition of a config.
      *
-     * @throws Refusal when there is none
+     * @throws Refusal if the config is unknown
      */
     public Option find(String name) {
         Option option = byName.get(name);
@@ -38,16 +38,16 @@ public final class Options {
         return option;
     }
 
-    /** The value of an option that always has one. */
+    /** Returns the effective value of a config that always has one. */
     public String value(Map<String, String> own, String name) {
         String value = own.get(name);
         return value == null ? requireNonNull(find(name).defaultValue(), name) : value;
     }
 
     /**
-     * Checks values.
+     * Validates configs.
      *
-     * @throws Refusal when an option does not exist, or cannot have its value
+     * @throws Refusal if a config is unknown or its value is invalid
      */
     public void require(Map<String, String> values) {
         values.forEach((name, value) -> find(name).require(value));

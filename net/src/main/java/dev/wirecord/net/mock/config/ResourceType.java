@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock.config;
 
-/** What has options, with the numbers that requests and responses have for it. */
+/** The config resource types, with their ids in requests and responses. */
 public enum ResourceType {
     /** A topic. */
     TOPIC(2, 1),
@@ -8,7 +8,7 @@ public enum ResourceType {
     BROKER(4, 2),
     /** The loggers of a broker (KIP-412). */
     BROKER_LOGGER(8, 6),
-    /** What brokers ask of clients' metrics (KIP-714). */
+    /** A client metrics subscription (KIP-714). */
     CLIENT_METRICS(16, 7),
     /** A group of any protocol. */
     GROUP(32, 8);
@@ -21,12 +21,12 @@ public enum ResourceType {
         this.source = source;
     }
 
-    /** Its number in requests. */
+    /** Returns the id in requests. */
     byte id() {
         return (byte) id;
     }
 
-    /** The number that DescribeConfigs has for values that were set for it. */
+    /** Returns the config source that DescribeConfigs reports for values set on this type. */
     byte source() {
         return (byte) source;
     }

@@ -6,38 +6,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An option with the value that it has somewhere.
+ * The effective value of a config on one resource.
  *
- * @param option the option
- * @param value the value that counts, if there is one
- * @param isReadOnly whether administrators cannot change it
- * @param origins all places that have a value for it, the one that counts first
+ * @param option the config definition
+ * @param value the effective value, if any
+ * @param isReadOnly whether the config cannot be altered
+ * @param origins the config's synonyms, in order of precedence
  */
 public record Setting(Option option, @Nullable String value, boolean isReadOnly, List<Origin> origins) {
 
-    /** What DescribeConfigs has for values that nobody has set. */
+    /** The config source of default values. */
     static final byte DEFAULT = 5;
 
     /**
-     * A place that has a value for an option.
+     * A synonym: one source of a value for a config.
      *
-     * @param name what the option is called there
+     * @param name the config's name in that source
      * @param value the value
-     * @param source its number in DescribeConfigs
+     * @param source the config source in DescribeConfigs
      */
     public record Origin(String name, @Nullable String value, byte source) {}
 
-    /** What DescribeConfigs has for values that were set for all brokers. */
+    /** The config source of dynamic cluster-wide defaults. */
     static final byte FROM_ALL_BROKERS = 3;
 
     /** The source of values that the brokers were started with. */
     static final byte STATIC_BROKER_CONFIG = 4;
 
     /**
-     * What something has for an option.
+     * Resolves a config for a resource.
      *
-     * @param own the values that were set for it
-     * @param ofBrokers the values that were set for all brokers, by their names for them
+     * @param own the configs set on the resource
+     * @param ofBrokers the broker defaults, by their broker names
      */
     public static Setting of(ResourceType owner, Option option, Map<String, String> own, BrokerDefaults ofBrokers) {
         List<Origin> origins = new ArrayList<>();
@@ -59,7 +59,7 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
                 origins.add(new Origin(brokerName, option.defaultValue(), DEFAULT));
             }
         } else if (owner == ResourceType.GROUP) {
-            // Kafka names such defaults for groups, and not for topics.
+            // Kafka lists such defaults for groups, but not for topics.
             origins.add(new Origin(option.name(), option.defaultValue(), DEFAULT));
         }
         return new Setting(
@@ -69,7 +69,7 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
                 origins);
     }
 
-    /** Where the value comes from, as a number of DescribeConfigs. */
+    /** Returns the config source for DescribeConfigs. */
     public byte source() {
         return origins.isEmpty() ? DEFAULT : origins.get(0).source();
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Options of things that need not exist, such as groups that nobody has joined yet. */
+/** The configs of resources that need not exist, such as groups that have never had a member. */
 public final class StoredConfigs implements Configured {
 
     private final ResourceType type;
@@ -19,9 +19,9 @@ public final class StoredConfigs implements Configured {
     private final Map<String, Map<String, String>> byName = new TreeMap<>();
 
     /**
-     * Nothing is set yet.
+     * Creates an empty store.
      *
-     * @param check refuses values that do not go together
+     * @param check rejects inconsistent values
      */
     public StoredConfigs(ResourceType type, Options options, Consumer<Map<String, String>> check) {
         this(type, options, check, BrokerDefaults.NONE);
@@ -56,7 +56,7 @@ public final class StoredConfigs implements Configured {
         return List.copyOf(byName.keySet());
     }
 
-    /** The values that were set for a name. */
+    /** Returns the configs that are set on a resource. */
     public Map<String, String> values(String name) {
         return byName.getOrDefault(name, Map.of());
     }

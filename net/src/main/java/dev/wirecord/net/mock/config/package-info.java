@@ -1,4 +1,4 @@
-/** The options of topics, groups and brokers, as administrators see and change them. */
+/** Topic, group and broker configs, and the APIs that describe and alter them. */
 @NullMarked
 package dev.wirecord.net.mock.config;
 

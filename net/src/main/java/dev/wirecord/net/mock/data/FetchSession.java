@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a broker remembers of one consumer's fetches (KIP-227): later requests name only what changes, and answers leave out the
- * partitions without news.
+ * An incremental fetch session (KIP-227): later requests list only changed partitions, and responses omit unchanged
+ * ones.
  */
 final class FetchSession {
 
-    /** What the consumer was told last, apart from records. */
+    /** The offsets last sent to the consumer. */
     private record Told(long highWatermark, long logStart) {}
 
     private final int id;
@@ -34,7 +34,7 @@ final class FetchSession {
         return id;
     }
 
-    /** Takes the changes of the next request, or says what is wrong with it. */
+    /** Applies the next incremental request, and returns NONE or the session error. */
     KafkaError proceed(FetchRequest request, boolean withTopicIds, List<FetchTarget> changed) {
         if (request.sessionEpoch() != epoch) {
             return KafkaError.INVALID_FETCH_SESSION_EPOCH;
@@ -57,15 +57,15 @@ final class FetchSession {
         return targets.isEmpty();
     }
 
-    /** All partitions that the consumer wants now, those that had records last at the end. */
+    /** Returns the session's partitions, with those that last returned records at the end. */
     List<FetchTarget> targets() {
         return new ArrayList<>(targets.values());
     }
 
-    /** Whether the consumer has to hear of this, because it does not know it yet. */
+    /** Returns whether the response must include a partition, because it has changed since the last one. */
     boolean isNews(FetchTarget.Key key, PartitionData answer) {
         boolean failed = answer.errorCode() != KafkaError.NONE.code();
-        // After an error, the consumer hears of the partition again as soon as it works.
+        // After an error, the partition is included again as soon as it recovers.
         Told now = new Told(failed ? -1 : answer.highWatermark(), answer.logStartOffset());
         boolean hasRecords = !answer.records().isEmpty();
         FetchTarget target = targets.get(key);

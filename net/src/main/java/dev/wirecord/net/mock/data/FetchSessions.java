@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fetch sessions of one broker. The oldest one gives way when there are too many. */
+/** The fetch session cache of one broker. It evicts the oldest session when it is full. */
 final class FetchSessions {
 
-    /** As many as brokers have by default. */
+    /** The default of max.incremental.fetch.session.cache.slots. */
     private static final int MOST = 1000;
 
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();

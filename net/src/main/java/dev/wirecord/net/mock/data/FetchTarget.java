@@ -4,15 +4,15 @@ import dev.wirecord.kafka.FetchRequest.FetchPartition;
 import java.util.UUID;
 
 /**
- * A partition of a fetch, by the topic's name or its id.
+ * A partition of a Fetch request, by topic name or id.
  *
- * @param topic the name; empty when the client has the id
- * @param topicId the id; zero when the client has the name
- * @param partition what the client wants of it
+ * @param topic the topic name; empty if the request has the id
+ * @param topicId the topic id; zero if the request has the name
+ * @param partition the fetch parameters
  */
 record FetchTarget(String topic, UUID topicId, FetchPartition partition) {
 
-    /** What distinguishes the partition from others. */
+    /** Identifies the partition. */
     record Key(String topic, UUID topicId, int partition) {}
 
     Key key() {

@@ -26,13 +26,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Gives records to consumers. */
+/** Handles Fetch. */
 public final class Fetching implements Behaviour {
 
     private static final int NO_SESSION = -1;
     private static final int FIRST_WITH_TOPIC_IDS = 13;
 
-    /** What brokers have as fetch.max.bytes. */
+    /** The brokers' default of fetch.max.bytes. */
     private static final int MOST_BYTES = 55 * 1024 * 1024;
 
     private record Topic(String name, UUID id) {}
@@ -42,7 +42,7 @@ public final class Fetching implements Behaviour {
     private final Clock clock;
     private final Map<Integer, FetchSessions> sessions = new HashMap<>();
 
-    /** Reads the topics of a cluster. */
+    /** Creates the handler for a cluster. */
     public Fetching(Cluster cluster, Topics topics, Clock clock) {
         this.cluster = cluster;
         this.topics = topics;

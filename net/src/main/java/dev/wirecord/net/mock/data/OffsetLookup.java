@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Looks up where partitions begin and end and what was written when, and moves their beginning. */
+/** Handles ListOffsets, OffsetForLeaderEpoch and DeleteRecords. */
 public final class OffsetLookup implements Behaviour {
 
     private static final int FIRST_WITH_EPOCHS = 4;
@@ -49,12 +49,12 @@ public final class OffsetLookup implements Behaviour {
     private static final int MAX_TIMESTAMP = -3;
     private static final int EARLIEST_LOCAL = -4;
 
-    /** From which version on a special timestamp has a meaning. */
+    /** The first API version that supports each special timestamp. */
     private static final Map<Long, Integer> FIRST_VERSIONS = Map.of(-3L, 7, -4L, 8, -5L, 9, -6L, 11);
 
     private final Topics topics;
 
-    /** Looks into the topics of a cluster. */
+    /** Creates the handler for a cluster's topics. */
     public OffsetLookup(Topics topics) {
         this.topics = topics;
     }
@@ -137,7 +137,7 @@ public final class OffsetLookup implements Behaviour {
             return log.earliest();
         }
         if (timestamp < MAX_TIMESTAMP) {
-            // Nothing is ever moved to a remote storage.
+            // The mock has no tiered storage.
             return FoundOffset.NONE;
         }
         FoundOffset found = timestamp == MAX_TIMESTAMP ? log.newest() : log.atTime(timestamp);

@@ -17,10 +17,10 @@ import dev.wirecord.type.Uuids;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads single partitions for one fetch, as a broker sees them. */
+/** Reads the partitions of one Fetch request on one broker. */
 final class PartitionReader {
 
-    /** From here on, answers say who leads instead (KIP-951). */
+    /** The first version whose responses include the current leader (KIP-951). */
     private static final int FIRST_WITH_LEADERS = 16;
 
     private final Topics topics;
@@ -28,9 +28,9 @@ final class PartitionReader {
     private final boolean isCommitted;
 
     /**
-     * Reads for a client.
+     * Creates a reader.
      *
-     * @param isCommitted whether the client wants nothing of open transactions
+     * @param isCommitted whether the isolation level is read_committed
      */
     PartitionReader(Topics topics, Caller caller, boolean isCommitted) {
         this.topics = topics;
@@ -43,7 +43,7 @@ final class PartitionReader {
                 .flatMap(topic -> topic.partition(target.partition().partition()));
     }
 
-    /** How many bytes there are to read, or -1 when there is an error to tell. */
+    /** Returns the number of readable bytes, or -1 if the partition has an error. */
     long available(FetchTarget target) {
         Optional<Partition> partition = find(target);
         if (partition.isEmpty()
@@ -64,8 +64,8 @@ final class PartitionReader {
     /**
      * Reads a partition.
      *
-     * @param room how many bytes the answer may still take
-     * @param needsOne whether there is a batch even if it is too large
+     * @param room the remaining capacity of the response, in bytes
+     * @param needsOne whether to return the first batch even if it exceeds the limit
      */
     PartitionData read(FetchTarget target, int room, boolean needsOne) {
         Optional<Partition> partition = find(target);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** A fetch that waits until there is enough to read, or until its time is over. No thread waits with it. */
+/** A delayed fetch, which waits for enough data or its maximum wait time without blocking a thread. */
 final class PendingFetch {
 
     private final PartitionReader reader;
@@ -22,7 +22,7 @@ final class PendingFetch {
         this.minBytes = minBytes;
     }
 
-    /** Completes when it is time to answer. */
+    /** Returns a future that completes when the response is due. */
     CompletableFuture<Void> await(Clock clock, int maxWaitMs) {
         if (maxWaitMs <= 0 || targets.isEmpty() || isReady()) {
             return CompletableFuture.completedFuture(null);
@@ -44,7 +44,7 @@ final class PendingFetch {
         }
     }
 
-    /** Whether there are enough bytes, or there is an error to tell. */
+    /** Returns whether enough bytes are available, or a partition has an error. */
     private boolean isReady() {
         long bytes = 0;
         for (FetchTarget target : targets) {

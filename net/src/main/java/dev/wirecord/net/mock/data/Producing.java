@@ -37,22 +37,22 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Takes records from producers. All replicas have them at once, so that every kind of acknowledgement is the same. */
+/** Handles Produce. Replication is immediate, so all acks levels behave alike. */
 public final class Producing implements Behaviour {
 
-    /** The number that stands for {@code acks=all}. */
+    /** The value of {@code acks=all}. */
     private static final int ALL = -1;
 
     private static final int FIRST_WITH_TOPIC_IDS = 13;
     private static final int FIRST_WITH_ZSTD = 7;
 
-    /** From here on, answers say who leads instead (KIP-951). */
+    /** The first version whose responses include the current leader (KIP-951). */
     private static final int FIRST_WITH_LEADERS = 10;
 
     private static final int FIRST_WITH_ABORTABLE = 11;
     private static final int FIRST_THAT_ADDS_PARTITIONS = 12;
 
-    /** Who sends records; without a transactional id, unless it has transactions. */
+    /** The producer of a request. The transactional id is null unless it is transactional. */
     private record Writer(Caller caller, int acks, @Nullable String transactionalId) {}
 
     /** A topic in a request, which has either its name or its id. */
@@ -63,7 +63,7 @@ public final class Producing implements Behaviour {
     private final Clock clock;
     private final Transactions transactions;
 
-    /** Writes to the topics of a cluster. */
+    /** Creates the handler for a cluster. */
     public Producing(Cluster cluster, Topics topics, Clock clock, Transactions transactions) {
         this.transactions = transactions;
         this.cluster = cluster;

@@ -1,4 +1,4 @@
-/** Records on their way: Produce, Fetch and the look-up of offsets. */
+/** The data APIs: Produce, Fetch and offset lookups. */
 @NullMarked
 package dev.wirecord.net.mock.data;
 

@@ -4,24 +4,24 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Does something when time is up, unless it is set again or cleared before. */
+/** A resettable one-shot timer. */
 public final class Alarm {
 
     private final Timer timer;
     private @Nullable Future<?> waiting;
     private int settings;
 
-    /** An alarm that is not set. */
+    /** Creates an alarm that is not set. */
     public Alarm(Timer timer) {
         this.timer = timer;
     }
 
-    /** Whether time is running. */
+    /** Returns whether a task is scheduled. */
     public boolean isSet() {
         return waiting != null;
     }
 
-    /** Runs a task after a delay, in place of what it was set to before. */
+    /** Schedules a task after a delay, and cancels the previous one. */
     public void set(Duration delay, Runnable task) {
         clear();
         int setting = settings;
@@ -34,7 +34,7 @@ public final class Alarm {
         });
     }
 
-    /** Runs nothing any more. */
+    /** Cancels the scheduled task. */
     public void clear() {
         settings++;
         if (waiting != null) {

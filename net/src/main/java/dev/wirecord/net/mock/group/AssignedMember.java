@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id its member id
  * @param instanceId its group.instance.id; null unless it is static
- * @param client the program
- * @param partitions what it reads; empty while partitions are being assigned
+ * @param client its client
+ * @param partitions its assignment; empty during a rebalance
  */
 public record AssignedMember(String id, @Nullable String instanceId, Client client, Set<TopicPartition> partitions) {
 
-    /** Whether somebody means this member by a name: its member id, its group.instance.id or its client.id. */
+    /** Returns whether a name is this member's member id, group.instance.id or client.id. */
     public boolean isCalled(String name) {
         return name.equals(id) || name.equals(instanceId) || name.equals(client.id());
     }

@@ -7,16 +7,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that speaks the classic protocol, as it moves with its group from one protocol to the other (KIP-848).
+ * A classic protocol member during the migration of its group between protocols (KIP-848).
  *
  * @param id its member id
  * @param instanceId its group.instance.id; null unless it is static
- * @param client the program
- * @param sessionTimeout how long it may be silent
- * @param rebalanceTimeout how long it may take to join again
- * @param protocols the assignors that it knows, the best first
- * @param topics the topics that it wants to read
- * @param assigned the partitions that it has
+ * @param client its client
+ * @param sessionTimeout its session timeout
+ * @param rebalanceTimeout its rebalance timeout
+ * @param protocols its supported assignors, in order of preference
+ * @param topics its subscribed topics
+ * @param assigned its assigned partitions
  */
 public record ClassicClient(
         String id,

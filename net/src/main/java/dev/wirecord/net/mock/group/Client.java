@@ -3,19 +3,19 @@ package dev.wirecord.net.mock.group;
 import dev.wirecord.net.mock.Caller;
 
 /**
- * The program that is a member.
+ * The client of a group member.
  *
- * @param id what it calls itself; empty when it has no name
+ * @param id the client id; empty if it is null
  * @param address host and port from which it joined
  */
 public record Client(String id, String address) {
 
-    /** The program that sent a request. */
+    /** Returns the client that sent a request. */
     public static Client of(Caller caller) {
         return new Client(caller.clientId(), caller.address());
     }
 
-    /** The address of its machine, as administrators see it. */
+    /** Returns the client host, as group descriptions report it. */
     public String host() {
         int port = address.lastIndexOf(':');
         String host = port < 0 ? address : address.substring(0, port);

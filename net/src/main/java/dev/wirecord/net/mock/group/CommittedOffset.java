@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.group;
 
 /**
- * How far a group has come in a partition.
+ * A group's committed offset for a partition.
  *
- * @param offset the first record that it has not read
- * @param leaderEpoch the epoch of the last record that it has read; -1 when the client did not say
- * @param metadata what the client noted
+ * @param offset the offset of the next record to read
+ * @param leaderEpoch the leader epoch of the last consumed record; -1 if the client sent none
+ * @param metadata the client's commit metadata
  */
 public record CommittedOffset(long offset, int leaderEpoch, String metadata) {}

@@ -5,70 +5,70 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group of either protocol. */
+/** A group of any protocol. */
 public interface Group {
 
-    /** The word that ListGroups has for its protocol, such as "classic". */
+    /** Returns the group type for ListGroups, such as "classic". */
     String type();
 
-    /** What its members do together, such as "consumer"; empty when nobody ever joined. */
+    /** Returns the protocol type, such as "consumer"; empty if no member has ever joined. */
     String protocolType();
 
-    /** The word that ListGroups has for what it is doing, such as "Stable". */
+    /** Returns the group state for ListGroups, such as "Stable". */
     String state();
 
-    /** Whether all members have their partitions. */
+    /** Returns whether all members have their assignments. */
     boolean isSettled();
 
-    /** Whether it has no members. */
+    /** Returns whether the group has no members. */
     boolean isEmpty();
 
-    /** Who has which partitions, in the order in which members came. */
+    /** Returns the members with their assignments, in join order. */
     List<AssignedMember> assignments();
 
-    /** Whether its members read a topic. */
+    /** Returns whether a member subscribes to a topic. */
     boolean isSubscribedTo(String topic);
 
     /**
-     * Lets a client commit offsets.
+     * Validates an offset commit.
      *
      * @param version the version of the request
      * @param partitions the partitions of the offsets
-     * @throws Refusal when it may not do so now
+     * @throws Refusal if the client may not commit now
      */
     void admitCommit(Identity client, boolean isTransactional, int version, Collection<TopicPartition> partitions);
 
     /**
-     * Lets a client read committed offsets.
+     * Validates an offset fetch.
      *
-     * @throws Refusal when it may not do so now
+     * @throws Refusal if the client may not fetch offsets now
      */
     void admitFetch(Identity client);
 
     /**
-     * Lets an administrator delete the offsets of topics that no member reads.
+     * Validates an offset deletion, which is allowed for topics without subscribers.
      *
-     * @throws Refusal when that cannot be told
+     * @throws Refusal if the subscriptions are unknown
      */
     void admitOffsetDeletion();
 
-    /** Hears of a member that has just committed offsets, and so is alive. */
+    /** Renews the session of a member that has just committed offsets. */
     void heard(String memberId);
 
     /**
-     * Lets a member go, who is named by its member id, or by its instance id alone.
+     * Removes a member, identified by its member id or by its instance id alone.
      *
-     * @throws Refusal when there is no such member
+     * @throws Refusal if there is no such member
      */
     void leave(String memberId, @Nullable String instanceId);
 
     /**
-     * Removes a member as if it had not been heard of for too long. It learns so from the next answer.
+     * Fences a member as if its session had timed out. It finds out from its next response.
      *
-     * @return whether there was such a member
+     * @return whether the member existed
      */
     boolean expel(String memberId);
 
-    /** Ends all waiting, as the group is gone. */
+    /** Ends all pending requests and timers, because the group is deleted. */
     void dissolve();
 }

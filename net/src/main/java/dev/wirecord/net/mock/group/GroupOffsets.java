@@ -10,10 +10,10 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The offsets that a group has committed, and those that wait for the end of a transaction. */
+/** The committed offsets of a group, and the pending offsets of open transactions. */
 public final class GroupOffsets {
 
-    /** Of two offsets for one partition the one that came later counts, whenever its transaction ends. */
+    /** Of two commits for a partition the later one wins, regardless of when its transaction ends. */
     private record Commit(long number, CommittedOffset offset) {}
 
     private static final Comparator<TopicPartition> ORDER =
@@ -23,7 +23,7 @@ public final class GroupOffsets {
     private final Map<Long, Map<TopicPartition, Commit>> pending = new HashMap<>();
     private long commits;
 
-    /** No offsets yet. */
+    /** Creates an empty offset store. */
     public GroupOffsets() {}
 
     /** Commits an offset. */
@@ -31,12 +31,12 @@ public final class GroupOffsets {
         committed.put(partition, new Commit(commits++, offset));
     }
 
-    /** Takes an offset that counts when the transaction of a producer is committed. */
+    /** Adds a pending offset, which takes effect when the producer's transaction commits. */
     public void commitLater(long producerId, TopicPartition partition, CommittedOffset offset) {
         pending.computeIfAbsent(producerId, any -> new HashMap<>()).put(partition, new Commit(commits++, offset));
     }
 
-    /** The transaction of a producer has ended. */
+    /** Applies or discards the pending offsets of a producer whose transaction has ended. */
     public void end(long producerId, boolean isCommitted) {
         Map<TopicPartition, Commit> ended = pending.remove(producerId);
         if (ended != null && isCommitted) {
@@ -45,17 +45,17 @@ public final class GroupOffsets {
         }
     }
 
-    /** The committed offset of a partition. */
+    /** Returns the committed offset of a partition. */
     public Optional<CommittedOffset> find(TopicPartition partition) {
         return Optional.ofNullable(committed.get(partition)).map(Commit::offset);
     }
 
-    /** Whether an open transaction may change the offset of a partition. */
+    /** Returns whether an open transaction may change the offset of a partition. */
     public boolean isUnstable(TopicPartition partition) {
         return pending.values().stream().anyMatch(offsets -> offsets.containsKey(partition));
     }
 
-    /** All committed offsets, by topic and partition. */
+    /** Returns all committed offsets, by topic and partition. */
     public NavigableMap<TopicPartition, CommittedOffset> all() {
         NavigableMap<TopicPartition, CommittedOffset> all = new TreeMap<>(ORDER);
         committed.forEach((partition, commit) -> all.put(partition, commit.offset()));
@@ -72,7 +72,7 @@ public final class GroupOffsets {
         pending.values().forEach(offsets -> offsets.replaceAll(move));
     }
 
-    /** Forgets the offsets of some partitions. */
+    /** Removes the offsets of the matching partitions. */
     public void remove(Predicate<TopicPartition> partitions) {
         committed.keySet().removeIf(partitions);
         pending.values().forEach(offsets -> offsets.keySet().removeIf(partitions));

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A group as it is at one moment.
+ * A snapshot of a group.
  *
- * @param state what it is doing, in Kafka's words, such as "Stable"
- * @param members its members, in the order in which they came
- * @param offsets the offsets that it has committed
+ * @param state the group state, such as "Stable"
+ * @param members its members, in join order
+ * @param offsets its committed offsets
  */
 public record GroupSnapshot(String state, List<AssignedMember> members, Map<TopicPartition, CommittedOffset> offsets) {}

@@ -20,30 +20,30 @@ public final class Groups implements Timer {
     private final NavigableMap<String, Group> byId = new TreeMap<>();
     private final Map<String, GroupOffsets> offsets = new TreeMap<>();
 
-    /** Groups that were forgotten with their members, who do not know it yet. */
+    /** Groups that a reset removed while they had members, which have not noticed yet. */
     private final Set<String> forgotten = new HashSet<>();
 
-    /** No groups yet. */
+    /** Creates an empty set of groups. */
     public Groups(Clock clock) {
         this.clock = clock;
     }
 
-    /** The time of the cluster, in milliseconds since 1970. */
+    /** Returns the cluster's time in epoch milliseconds. */
     public long millis() {
         return clock.millis();
     }
 
-    /** The group of that name. */
+    /** Returns the group with this id. */
     public Optional<Group> find(String groupId) {
         return Optional.ofNullable(byId.get(groupId));
     }
 
-    /** All groups, by their names. */
+    /** Returns all groups by id. */
     public Map<String, Group> all() {
         return Map.copyOf(byId);
     }
 
-    /** Adds a group, in place of an empty one of that name, whose offsets stay. */
+    /** Adds a group. If it replaces an empty group with the same id, the offsets are kept. */
     public <G extends Group> G put(String groupId, G group) {
         forgotten.remove(groupId);
         Group former = byId.put(groupId, group);
@@ -53,15 +53,15 @@ public final class Groups implements Timer {
         return group;
     }
 
-    /** Whether a group is gone with its members, who do not know it yet. */
+    /** Returns whether a reset removed the group while it had members, which have not noticed yet. */
     public boolean hasForgotten(String groupId) {
         return forgotten.contains(groupId);
     }
 
     /**
-     * What a client is told of a group that it takes for its own.
+     * Creates the error for a member whose group is missing.
      *
-     * @param error what brokers say, after which clients of the new protocols do not go on
+     * @param error the error that brokers return, which is fatal for clients of the new protocols
      */
     public Refusal missing(String groupId, KafkaError error) {
         return new Refusal(
@@ -69,17 +69,17 @@ public final class Groups implements Timer {
                 "group \"" + groupId + "\" does not exist or uses another group protocol");
     }
 
-    /** The offsets of a group, which it may have without members. */
+    /** Returns the offsets of a group, which need not have members. */
     public GroupOffsets offsets(String groupId) {
         return offsets.computeIfAbsent(groupId, any -> new GroupOffsets());
     }
 
-    /** The offsets of all groups. */
+    /** Returns the offsets of all groups. */
     public Collection<GroupOffsets> offsets() {
         return offsets.values();
     }
 
-    /** Forgets a group and its offsets. */
+    /** Deletes a group and its offsets. */
     public void delete(String groupId) {
         offsets.remove(groupId);
         Group deleted = byId.remove(groupId);
@@ -88,7 +88,7 @@ public final class Groups implements Timer {
         }
     }
 
-    /** Forgets all groups and their offsets. Members that go on can join again. */
+    /** Deletes all groups and their offsets. Running members can rejoin. */
     public void clear() {
         offsets.clear();
         byId.forEach((groupId, group) -> {

@@ -3,10 +3,10 @@ package dev.wirecord.net.mock.group;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a client says it is in a group.
+ * The member identity in a request.
  *
- * @param memberId its member id; empty when it has none
- * @param instanceId the group.instance.id of a static member; null for all others
- * @param epoch the generation or the member epoch that it knows; negative when it is no member
+ * @param memberId the member id; empty if there is none
+ * @param instanceId the group.instance.id of a static member; otherwise null
+ * @param epoch the generation or member epoch; negative for a client that is not a member
  */
 public record Identity(String memberId, @Nullable String instanceId, int epoch) {}

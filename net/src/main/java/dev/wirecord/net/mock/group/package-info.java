@@ -1,4 +1,4 @@
-/** What all groups have in common: who belongs to them, and the offsets that they have committed. */
+/** The state common to all group types: members and committed offsets. */
 @NullMarked
 package dev.wirecord.net.mock.group;
 

@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.log;
 
 /**
- * A transaction that did not happen. Consumers skip its records.
+ * An aborted transaction, whose records read_committed consumers skip.
  *
- * @param producerId whose it was
- * @param firstOffset its first record in this partition
- * @param lastOffset the marker that ends it
+ * @param producerId the producer id
+ * @param firstOffset the offset of its first record in this partition
+ * @param lastOffset the offset of its abort marker
  */
 public record AbortedTransaction(long producerId, long firstOffset, long lastOffset) {}

@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.log;
 
 /**
- * Where a batch is in the log.
+ * The result of appending a batch.
  *
  * @param baseOffset the offset of its first record
- * @param appendTime the time of the broker, if that is what the records got; otherwise -1
- * @param logStart the first offset of the log
+ * @param appendTime the log append time, or -1 with CreateTime
+ * @param logStart the log start offset
  */
 public record Append(long baseOffset, long appendTime, long logStart) {}

@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a broker accepts what a producer sent for one partition, before it looks at the producer's other batches. */
+/** Validates a produced batch as a broker does, before the producer state is checked. */
 public final class BatchCheck {
 
     private BatchCheck() {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** What a log has for users: no markers, and nothing of transactions that did not happen or are still open. */
+/** Reads a log as a read_committed consumer does: without markers, aborted transactions and open transactions. */
 public final class CommittedRecords {
 
     private CommittedRecords() {}

@@ -3,22 +3,22 @@ package dev.wirecord.net.mock.log;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** With which offset each leader of a partition began, by its epoch (KIP-101). */
+/** The leader epoch cache of a partition: the start offset of each epoch (KIP-101). */
 final class LeaderEpochs {
 
-    /** Where the records of an epoch end; -1 and -1 when it is not known. */
+    /** The end offset of an epoch; both are -1 if it is unknown. */
     record End(int epoch, long offset) {}
 
     private final TreeMap<Integer, Long> starts = new TreeMap<>();
 
-    /** A new leader takes over. */
+    /** Starts a new leader epoch. */
     void begin(int epoch, long startOffset) {
-        // An epoch without records gives its place to the next.
+        // The new epoch replaces any epoch without records.
         starts.values().removeIf(start -> start >= startOffset);
         starts.put(epoch, startOffset);
     }
 
-    /** The epoch in which the record at an offset was written; -1 when there is none. */
+    /** Returns the epoch in which the record at an offset was written; -1 when there is none. */
     int at(long offset) {
         int found = -1;
         for (Map.Entry<Integer, Long> entry : starts.entrySet()) {
@@ -27,7 +27,7 @@ final class LeaderEpochs {
         return found;
     }
 
-    /** The last epoch that is not after the given one, and the offset after its last record. */
+    /** Returns the largest epoch up to the given one, with its end offset. */
     End end(int epoch, long logEnd) {
         if (epoch < 0 || starts.isEmpty() || epoch > starts.lastKey()) {
             return new End(-1, -1);

@@ -4,17 +4,17 @@ import dev.wirecord.record.Compression;
 import java.util.Optional;
 
 /**
- * What a topic's configuration says about its logs.
+ * The log configs of a topic.
  *
- * @param maxMessageBytes the largest batch
+ * @param maxMessageBytes the maximum batch size
  * @param isCompacted whether records need a key
- * @param usesAppendTime whether records get the time of the broker
- * @param compression how batches are stored; empty for the way in which they come
- * @param maxBehindMs how old a record may be when it comes, in milliseconds
- * @param maxAheadMs how far in the future its timestamp may be, in milliseconds
- * @param minInSync how many brokers need to have a record before producers with {@code acks=all} get an answer
- * @param retentionMs how long records are kept, in milliseconds; -1 for ever
- * @param retentionBytes how many bytes a partition keeps; -1 for all
+ * @param usesAppendTime whether the timestamp type is LogAppendTime
+ * @param compression the compression type for stored batches; empty to keep the producer's
+ * @param maxBehindMs how far a timestamp may be in the past, in milliseconds
+ * @param maxAheadMs how far a timestamp may be in the future, in milliseconds
+ * @param minInSync the in-sync replicas that {@code acks=all} requires
+ * @param retentionMs the retention time in milliseconds; -1 for unlimited
+ * @param retentionBytes the retention size of a partition; -1 for unlimited
  */
 public record LogSettings(
         int maxMessageBytes,

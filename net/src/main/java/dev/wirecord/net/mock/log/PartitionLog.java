@@ -29,23 +29,23 @@ public final class PartitionLog {
     private long endOffset;
     private long endBytes;
 
-    /** An empty log of a partition's first leader. */
+    /** Creates an empty log in the first leader epoch. */
     public PartitionLog(Storage storage) {
         this.storage = storage;
         epochs.begin(0, 0);
     }
 
-    /** The first offset. */
+    /** Returns the log start offset. */
     public long startOffset() {
         return startOffset;
     }
 
-    /** The offset after the last record. */
+    /** Returns the log end offset. */
     public long endOffset() {
         return endOffset;
     }
 
-    /** The offset up to which no transaction is open. */
+    /** Returns the last stable offset, before which no transaction is open. */
     public long stableEnd() {
         long firstOpen = producers.values().stream()
                 .map(ProducerState::transactionStart)
@@ -56,29 +56,29 @@ public final class PartitionLog {
         return Math.max(firstOpen, startOffset);
     }
 
-    /** The idempotent producers that have written to it. */
+    /** Returns the idempotent producers that have written to the log. */
     public List<ActiveProducer> producers() {
         return producers.entrySet().stream()
                 .map(producer -> producer.getValue().describe(producer.getKey()))
                 .toList();
     }
 
-    /** How many bytes it has. */
+    /** Returns the size of the log. */
     public long sizeInBytes() {
         return batches.isEmpty() ? 0 : endBytes - batches.get(0).start();
     }
 
-    /** Notes that a new leader writes what comes now. */
+    /** Starts a new leader epoch at the log end. */
     public void lead(int epoch) {
         leaderEpoch = epoch;
         epochs.begin(epoch, endOffset);
     }
 
     /**
-     * Appends what a producer sent: exactly one batch.
+     * Appends a producer's records, which must be exactly one batch.
      *
-     * @param now the time of the broker, in milliseconds since 1970
-     * @throws Refusal when a broker would not take it either
+     * @param now the broker's time in epoch milliseconds
+     * @throws Refusal if a broker would reject the batch
      */
     public Append append(Records records, LogSettings settings, long now) {
         RecordBatch sent = BatchCheck.only(records);
@@ -119,9 +119,9 @@ public final class PartitionLog {
     }
 
     /**
-     * Ends a transaction with a marker, which takes an offset of its own.
+     * Ends a transaction with a marker, which takes one offset.
      *
-     * @throws Refusal when a producer with a newer epoch has taken over
+     * @throws Refusal if the producer is fenced by a newer epoch
      */
     public void endTransaction(
             long producerId, short producerEpoch, boolean isCommitted, int coordinatorEpoch, long now) {
@@ -131,7 +131,7 @@ public final class PartitionLog {
                 .producer(producerId, producerEpoch, -1)
                 .appendTransactionEnd(now, isCommitted ? ControlType.COMMIT : ControlType.ABORT, coordinatorEpoch)
                 .build();
-        // A transaction ends even where the storage is full, or no consumer would get on.
+        // The marker is written even if the storage is full, or read_committed consumers would be stuck.
         storage.force(marker.sizeInBytes());
         long offset = endOffset;
         add(StoredBatch.of(marker.iterator().next(), offset, leaderEpoch, endBytes, OptionalLong.empty()));
@@ -144,12 +144,12 @@ public final class PartitionLog {
     }
 
     /**
-     * Reads from an offset on.
+     * Reads from an offset.
      *
-     * @param maxBytes how many bytes there may be
-     * @param needsOne whether there is a batch even if it is larger than that
-     * @param isCommitted whether to stop at the first open transaction
-     * @return nothing when the log does not have that offset
+     * @param maxBytes the size limit
+     * @param needsOne whether to return the first batch even if it exceeds the limit
+     * @param isCommitted whether to stop at the last stable offset
+     * @return empty if the offset is out of range
      */
     public Optional<Slice> read(long offset, int maxBytes, boolean needsOne, boolean isCommitted) {
         if (offset < startOffset || offset > endOffset) {
@@ -191,7 +191,7 @@ public final class PartitionLog {
         return Records.of(bytes.flip());
     }
 
-    /** How many bytes a fetch from an offset on would find. */
+    /** Returns the number of bytes that a fetch from an offset would find. */
     public long bytesFrom(long offset, boolean isCommitted) {
         int first = indexOf(offset);
         int end = isCommitted ? indexOf(stableEnd()) : batches.size();
@@ -200,7 +200,7 @@ public final class PartitionLog {
                 : batches.get(end - 1).end() - batches.get(first).start();
     }
 
-    /** The batch with an offset, or the next one. */
+    /** Returns the index of the batch that contains an offset, or of the next one. */
     private int indexOf(long offset) {
         int low = 0;
         int high = batches.size();
@@ -215,17 +215,17 @@ public final class PartitionLog {
         return low;
     }
 
-    /** The first offset, with the epoch of its leader. */
+    /** Returns the log start offset with its leader epoch. */
     public FoundOffset earliest() {
         return new FoundOffset(startOffset, -1, epochs.at(startOffset));
     }
 
-    /** The end of the log, or of what is committed. */
+    /** Returns the log end offset, or the last stable offset for read_committed. */
     public FoundOffset latest(boolean isCommitted) {
         return new FoundOffset(isCommitted ? stableEnd() : endOffset, -1, leaderEpoch);
     }
 
-    /** The first record that is not older than a time, in milliseconds since 1970. */
+    /** Returns the first record whose timestamp is at or after the given one. */
     public FoundOffset atTime(long timestamp) {
         for (StoredBatch stored : batches) {
             if (stored.maxTimestamp() >= timestamp) {
@@ -256,7 +256,7 @@ public final class PartitionLog {
                 record.offset(), record.timestamp(), record.batch().partitionLeaderEpoch());
     }
 
-    /** The last record of an epoch's leader, as the offset after it; -1 when that is not known. */
+    /** Returns the end offset of a leader epoch; -1 if it is unknown. */
     public FoundOffset endOfEpoch(int epoch) {
         LeaderEpochs.End end = epochs.end(epoch, endOffset);
         return new FoundOffset(end.offset(), -1, end.epoch());
@@ -265,8 +265,8 @@ public final class PartitionLog {
     /**
      * Deletes the records before an offset.
      *
-     * @param offset the new first offset; -1 for the end of the log
-     * @return the first offset that is left, or nothing when the log does not have that offset
+     * @param offset the new log start offset; -1 for the log end
+     * @return the resulting log start offset, or empty if the offset is out of range
      */
     public OptionalLong deleteBefore(long offset) {
         long start = offset == -1 ? endOffset : offset;
@@ -285,7 +285,7 @@ public final class PartitionLog {
         aborted.removeIf(transaction -> transaction.lastOffset() < startOffset);
     }
 
-    /** Deletes what is older than its topic wants, and what is too much. */
+    /** Applies time-based and size-based retention. */
     public void retain(LogSettings settings, long now) {
         int count = 0;
         while (count < batches.size() && isOver(batches.get(count), settings, now)) {
@@ -302,7 +302,7 @@ public final class PartitionLog {
                 || (settings.retentionBytes() >= 0 && endBytes - batch.end() >= settings.retentionBytes());
     }
 
-    /** Gives its room back, when nobody needs it any more. */
+    /** Deletes the log and releases its share of the storage limit. */
     public void delete() {
         storage.release(sizeInBytes());
         batches.clear();

@@ -8,10 +8,12 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a partition remembers of one idempotent producer: its last batches, and where its transaction began (KIP-98). */
+/**
+ * The state of one idempotent producer in a partition: its last batches and the start of its open transaction (KIP-98).
+ */
 final class ProducerState {
 
-    /** As many as a producer may have on their way at once. */
+    /** The maximum number of in-flight batches of an idempotent producer. */
     private static final int MOST_REMEMBERED = 5;
 
     private final Deque<StoredBatch> last = new ArrayDeque<>();
@@ -21,7 +23,7 @@ final class ProducerState {
     private int coordinatorEpoch = -1;
     private OptionalLong transactionStart = OptionalLong.empty();
 
-    /** The stored batch that a producer sends again, because it did not get the answer. */
+    /** Returns the stored batch of which this one is a retry. */
     Optional<StoredBatch> duplicate(RecordBatch batch) {
         return batch.producerEpoch() != epoch
                 ? Optional.empty()
@@ -34,7 +36,7 @@ final class ProducerState {
 
     void require(RecordBatch batch) {
         requireEpoch(batch.producerEpoch());
-        // The records of a producer may all have been deleted; then it goes on with any number.
+        // All records of the producer may have been deleted; then any sequence number is accepted.
         boolean isKnown = epoch >= 0;
         int expected = batch.producerEpoch() == epoch ? lastSequence + 1 & Integer.MAX_VALUE : 0;
         if (isKnown && batch.baseSequence() != expected) {
@@ -80,7 +82,7 @@ final class ProducerState {
         }
     }
 
-    /** Ends the transaction, as a coordinator says. */
+    /** Applies a transaction marker from the coordinator. */
     void endTransaction(short newEpoch, int newCoordinatorEpoch, long time) {
         begin(newEpoch);
         coordinatorEpoch = newCoordinatorEpoch;
@@ -93,7 +95,7 @@ final class ProducerState {
                 id, epoch, lastSequence, lastTimestamp, coordinatorEpoch, transactionStart.orElse(-1));
     }
 
-    /** The first offset of the transaction that is open. */
+    /** Returns the first offset of the open transaction. */
     OptionalLong transactionStart() {
         return transactionStart;
     }

@@ -5,7 +5,7 @@ import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 
-/** Writes a batch again, for a topic that says how its records are compressed. */
+/** Recompresses a batch for a topic with an explicit compression.type. */
 final class Recompression {
 
     private Recompression() {}

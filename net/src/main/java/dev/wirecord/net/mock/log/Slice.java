@@ -5,17 +5,17 @@ import dev.wirecord.record.Records;
 import java.util.List;
 
 /**
- * What a fetch gets of a log.
+ * The result of reading a log.
  *
- * @param records whole batches, the first of which may begin before the offset that was asked for
- * @param aborted the transactions that did not happen and have records among them
- * @param logStart the first offset of the log
- * @param stableEnd where the first open transaction begins
- * @param logEnd the offset after the last record
+ * @param records whole batches, the first of which may begin before the requested offset
+ * @param aborted the aborted transactions that have records among them
+ * @param logStart the log start offset
+ * @param stableEnd the last stable offset
+ * @param logEnd the log end offset
  */
 public record Slice(Records records, List<AbortedTransaction> aborted, long logStart, long stableEnd, long logEnd) {
 
-    /** Whether a batch belongs to a transaction that did not happen. */
+    /** Returns whether a batch belongs to an aborted transaction. */
     public boolean isAborted(RecordBatch batch) {
         return batch.isTransactional()
                 && aborted.stream()

@@ -4,7 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Refusal;
 import java.util.function.Consumer;
 
-/** How much all logs of a cluster may store together. */
+/** Enforces the storage limit that all logs of a cluster share. */
 public final class Storage {
 
     private final long limit;
@@ -15,19 +15,19 @@ public final class Storage {
     /**
      * Creates an empty storage.
      *
-     * @param warnings is told when the storage is full, once until it has been empty again
+     * @param warnings is called when the storage is full, and not again until it has been empty
      */
     public Storage(long limit, Consumer<String> warnings) {
         this.limit = limit;
         this.warnings = warnings;
     }
 
-    /** How many bytes are stored. */
+    /** Returns the number of stored bytes. */
     public long used() {
         return used;
     }
 
-    /** Takes room for a batch. */
+    /** Reserves capacity for a batch. */
     void take(int bytes) {
         if (used + bytes > limit) {
             String message =
@@ -39,18 +39,18 @@ public final class Storage {
                 hasWarned = true;
                 warnings.accept(message);
             }
-            // Producers try again for ever after a storage error; this one they show at once.
+            // Producers keep retrying after a storage error, but report this one at once.
             throw new Refusal(KafkaError.POLICY_VIOLATION, message);
         }
         used += bytes;
     }
 
-    /** Takes room for what has to be stored in any case. */
+    /** Reserves capacity even beyond the limit. */
     void force(int bytes) {
         used += bytes;
     }
 
-    /** Gives room back. */
+    /** Releases capacity. */
     void release(long bytes) {
         used -= bytes;
         hasWarned &= used > 0 || bytes == 0;

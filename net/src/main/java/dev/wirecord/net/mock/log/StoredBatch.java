@@ -8,13 +8,13 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * A batch in a log: the producer's bytes with what the broker writes into their header.
+ * A batch in a log: the producer's bytes with the header fields that the broker sets.
  *
  * @param baseOffset the offset of its first record
  * @param lastOffset the offset of its last record
  * @param maxTimestamp the largest timestamp of its records
- * @param start how many bytes the log had before it
- * @param records the batch, which nobody changes
+ * @param start its byte position in the log
+ * @param records the batch, which is never modified
  */
 record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long start, Records records) {
 
@@ -25,9 +25,9 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
     private static final int LOG_APPEND_TIME = 0x08;
 
     /**
-     * Copies a producer's batch, whose own bytes stay as they are.
+     * Copies a producer's batch, without modifying the original.
      *
-     * @param appendTime the time that all records get, if they do not keep that of the producer
+     * @param appendTime the log append time, if it replaces the producer's timestamps
      */
     static StoredBatch of(RecordBatch batch, long baseOffset, int leaderEpoch, long start, OptionalLong appendTime) {
         byte[] bytes = new byte[batch.sizeInBytes()];
@@ -66,7 +66,7 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
         return records.sizeInBytes();
     }
 
-    /** The end of the batch, counted in bytes as {@link #start} is. */
+    /** Returns the byte position after the batch, counted like {@link #start}. */
     long end() {
         return start + sizeInBytes();
     }

@@ -1,4 +1,4 @@
-/** The log of one partition: batches as producers sent them, and what a broker remembers about them. */
+/** The log of one partition: its batches, producer state and leader epochs. */
 @NullMarked
 package dev.wirecord.net.mock.log;
 

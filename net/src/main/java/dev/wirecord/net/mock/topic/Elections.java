@@ -17,7 +17,7 @@ import dev.wirecord.net.mock.Cluster;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives partitions back to their preferred leaders (KIP-183, KIP-460). */
+/** Handles ElectLeaders, which restores preferred leaders (KIP-183, KIP-460). */
 public final class Elections implements Behaviour {
 
     private static final int PREFERRED = 0;
@@ -25,7 +25,7 @@ public final class Elections implements Behaviour {
     private final Cluster cluster;
     private final Topics topics;
 
-    /** Elects leaders in a cluster. */
+    /** Creates the handler for a cluster. */
     public Elections(Cluster cluster, Topics topics) {
         this.cluster = cluster;
         this.topics = topics;
@@ -47,7 +47,7 @@ public final class Elections implements Behaviour {
                         .topic(topic.topic())
                         .partitionResult(topic.partitions().stream()
                                 .map(partition -> elect(topic.topic(), partition, request.electionType()))
-                                // Of all partitions, only those with news are told.
+                                // A request for all partitions omits those that needed no election.
                                 .filter(result ->
                                         !wantsAll || result.errorCode() != KafkaError.ELECTION_NOT_NEEDED.code())
                                 .toList())
@@ -85,7 +85,7 @@ public final class Elections implements Behaviour {
             return KafkaError.ELECTION_NOT_NEEDED;
         }
         if (type != PREFERRED) {
-            // As soon as one of its brokers runs, it has a leader.
+            // A partition gets a leader as soon as one of its replicas is running.
             return KafkaError.ELIGIBLE_LEADERS_NOT_AVAILABLE;
         }
         if (cluster.running(preferred).isEmpty()) {

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** One partition: its log, which brokers have it, and which of them leads. */
+/** A partition: its log, replicas and leader. */
 public final class Partition {
 
-    /** The id of a leader that does not exist. */
+    /** The leader id of a partition without a leader. */
     public static final int NO_LEADER = -1;
 
     /**
-     * Who leads.
+     * The leader of a partition.
      *
      * @param broker its id, or {@link #NO_LEADER}
-     * @param epoch how often the leader has changed
+     * @param epoch the leader epoch
      */
     public record Leader(int broker, int epoch) {}
 
@@ -34,31 +34,31 @@ public final class Partition {
         this.leader = new Leader(replicas.get(0), 0);
     }
 
-    /** Its number within the topic. */
+    /** Returns the partition index. */
     public int index() {
         return index;
     }
 
-    /** The ids of the brokers that have it, the preferred leader first. */
+    /** Returns the broker ids of the replicas, preferred leader first. */
     public List<Integer> replicas() {
         return replicas;
     }
 
-    /** Its records, which all replicas share. */
+    /** Returns the log, which all replicas share. */
     public PartitionLog log() {
         return log;
     }
 
-    /** The broker that answers for it now. */
+    /** Returns the current leader. */
     public Leader leader() {
         return leader;
     }
 
     /**
-     * Whether a client may ask a broker about the partition.
+     * Checks that a broker may serve a request for the partition.
      *
-     * @param knownEpoch the leader's epoch as the client knows it; -1 when it does not say
-     * @return NONE, or the error that sends the client to the right broker
+     * @param knownEpoch the client's current leader epoch; -1 if it sent none
+     * @return NONE, or the error that redirects the client
      */
     public KafkaError check(int broker, int knownEpoch) {
         if (knownEpoch >= 0 && knownEpoch != leader.epoch() && replicas.contains(broker)) {
@@ -67,7 +67,7 @@ public final class Partition {
         return leader.broker() == broker ? KafkaError.NONE : KafkaError.NOT_LEADER_OR_FOLLOWER;
     }
 
-    /** Makes another broker the leader, which has to have the partition. */
+    /** Makes another replica the leader. */
     public void moveTo(int broker) {
         if (!replicas.contains(broker)) {
             throw new IllegalArgumentException("the leader of partition " + index + " must be one of its replicas "
@@ -86,30 +86,30 @@ public final class Partition {
         changed();
     }
 
-    /** Gives it to other brokers. */
+    /** Reassigns the partition to other brokers. */
     void place(List<Integer> brokers, IntPredicate isRunning) {
         replicas = List.copyOf(brokers);
         elect(broker -> replicas.contains(broker) && isRunning.test(broker));
     }
 
-    /** Chooses the first replica that runs, where the leader does not. */
+    /** Elects the first running replica if the leader is not running. */
     void elect(IntPredicate isRunning) {
         if (!isRunning.test(leader.broker())) {
             lead(replicas.stream().filter(isRunning::test).findFirst().orElse(NO_LEADER));
         }
     }
 
-    /** Tells a watcher whenever records came or the leader changed, until it is taken away. */
+    /** Adds a watcher that is called after each append or leader change, until it is removed. */
     public void watch(Runnable watcher) {
         watchers.add(watcher);
     }
 
-    /** Takes a watcher away. */
+    /** Removes a watcher. */
     public void unwatch(Runnable watcher) {
         watchers.remove(watcher);
     }
 
-    /** Tells all watchers. Whoever writes to the log calls it. */
+    /** Notifies all watchers. Call it after writing to the log. */
     public void changed() {
         // A watcher removes itself when its fetch completes.
         List.copyOf(watchers).forEach(Runnable::run);

@@ -26,15 +26,15 @@ import dev.wirecord.net.mock.log.ActiveProducer;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists what partitions store and who writes to them. */
+/** Describes the log directories, producers and reassignments of partitions. */
 public final class PartitionListing implements Behaviour {
 
-    /** Where the logs of all brokers are. */
+    /** The log directory of every broker. */
     public static final String FOLDER = "memory";
 
     private final Topics topics;
 
-    /** Describes the partitions of a cluster. */
+    /** Creates the handler for a cluster's topics. */
     public PartitionListing(Topics topics) {
         this.topics = topics;
     }
@@ -43,7 +43,7 @@ public final class PartitionListing implements Behaviour {
     public void serve(Apis apis) {
         apis.answer(DescribeLogDirsRequest.class, this::describeLogs)
                 .answer(DescribeProducersRequest.class, this::describeProducers)
-                // Partitions move at once, so none is ever on its way.
+                // Reassignments complete at once, so none is ever in progress.
                 .answer(
                         ListPartitionReassignmentsRequest.class,
                         (request, caller) -> new ListPartitionReassignmentsResponseBuilder()

@@ -7,13 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Chooses the brokers of new partitions, each list with the preferred leader first. */
+/** Computes the replica assignments of new partitions, each with the preferred leader first. */
 public final class Placement {
 
-    /** What clients send when they do not say. */
+    /** The value that selects the broker's default. */
     static final int DEFAULT = -1;
 
-    /** What clusters in earnest have. */
+    /** The usual replication factor in production. */
     private static final int USUAL_REPLICAS = 3;
 
     private final Cluster cluster;
@@ -27,29 +27,29 @@ public final class Placement {
         this.replicationFactor = replicationFactor;
     }
 
-    /** How many replicas a partition has in a cluster of that many brokers, when nobody says. */
+    /** Returns the default replication factor for a cluster of this size. */
     public static int usualReplicas(int brokers) {
         return Math.min(USUAL_REPLICAS, brokers);
     }
 
-    /** The brokers for a new topic that is like most. */
+    /** Assigns a new topic with the default partition count and replication factor. */
     List<List<Integer>> usual() {
         return spread(DEFAULT);
     }
 
     /**
-     * The brokers for a new topic with the usual replicas.
+     * Assigns a new topic with the default replication factor.
      *
-     * @throws Refusal when it would have no partitions
+     * @throws Refusal if the partition count is invalid
      */
     public List<List<Integer>> spread(int count) {
         return spread(count, DEFAULT);
     }
 
     /**
-     * The brokers for a new topic.
+     * Assigns a new topic.
      *
-     * @throws Refusal when there are not as many brokers, or it would have no partitions
+     * @throws Refusal if there are too few brokers, or the partition count is invalid
      */
     List<List<Integer>> spread(int count, int replicas) {
         int brokers = cluster.brokers().size();
@@ -65,7 +65,7 @@ public final class Placement {
         return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }
 
-    /** The brokers for partitions from a number on, so that leaders are evenly spread. */
+    /** Assigns the partitions from an index on, spreading their leaders evenly. */
     List<List<Integer>> spread(int first, int count, int replicas) {
         List<Integer> brokers = cluster.brokers();
         return IntStream.range(first, first + count)
@@ -76,9 +76,9 @@ public final class Placement {
     }
 
     /**
-     * Checks brokers that a client has chosen.
+     * Validates a manual assignment.
      *
-     * @throws Refusal when there is no such broker, or it is named twice for one partition
+     * @throws Refusal if a broker does not exist, or occurs twice for one partition
      */
     void require(List<List<Integer>> chosen) {
         for (List<Integer> replicas : chosen) {

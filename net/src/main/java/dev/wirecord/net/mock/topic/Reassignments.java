@@ -19,13 +19,13 @@ import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Refusal;
 import java.util.List;
 
-/** Moves partitions to other brokers (KIP-455) or folders, which takes no time here. */
+/** Reassigns partitions to other brokers (KIP-455) or log directories, which completes at once. */
 public final class Reassignments implements Behaviour {
 
     private final Topics topics;
     private final Placement placement;
 
-    /** Moves the partitions of a cluster. */
+    /** Creates the handler for a cluster's topics. */
     public Reassignments(Topics topics, Placement placement) {
         this.topics = topics;
         this.placement = placement;
@@ -82,7 +82,7 @@ public final class Reassignments implements Behaviour {
                 .build();
     }
 
-    /** There is only one folder. */
+    /** Handles a move between log directories, of which there is only one. */
     private AlterReplicaLogDirPartitionResult moveFolder(String folder, String topic, int partition) {
         KafkaError error = !folder.equals(PartitionListing.FOLDER)
                 ? KafkaError.LOG_DIR_NOT_FOUND

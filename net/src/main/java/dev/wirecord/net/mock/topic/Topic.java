@@ -36,28 +36,28 @@ public final class Topic {
                 || name.equals("__share_group_state");
     }
 
-    /** Its name, which another topic may have had before it. */
+    /** Returns the topic name, which a deleted topic may also have had. */
     public String name() {
         return name;
     }
 
-    /** The id that no other topic ever has. */
+    /** Returns the unique topic id. */
     public UUID id() {
         return id;
     }
 
-    /** Its configuration, without the defaults. */
+    /** Returns the config overrides. */
     Map<String, String> options() {
         return options;
     }
 
-    /** Gives it another configuration, which is complete but for the defaults. */
+    /** Replaces all config overrides. */
     void configure(Map<String, String> newOptions) {
         settings = settings(newOptions, inherited);
         options = Map.copyOf(newOptions);
     }
 
-    /** Gives it other values for the options that nobody sets. */
+    /** Replaces the broker defaults that apply to configs without an override. */
     void inherit(Map<String, String> newInherited) {
         inherited = newInherited;
         settings = settings(options, newInherited);
@@ -69,7 +69,7 @@ public final class Topic {
         return TopicOptions.settings(all);
     }
 
-    /** What its configuration says about its logs. */
+    /** Returns the effective log configs. */
     public LogSettings settings() {
         return settings;
     }
@@ -80,12 +80,12 @@ public final class Topic {
         return settings.isCompacted() && !policy.contains("delete");
     }
 
-    /** Its partitions, by their numbers. */
+    /** Returns the partitions, ordered by index. */
     public List<Partition> partitions() {
         return partitions;
     }
 
-    /** One of its partitions; empty when it does not have that many. */
+    /** Returns a partition; empty if the index is out of range. */
     public Optional<Partition> partition(int index) {
         return index >= 0 && index < partitions.size() ? Optional.of(partitions.get(index)) : Optional.empty();
     }
@@ -96,7 +96,7 @@ public final class Topic {
         partitions = List.copyOf(all);
     }
 
-    /** Gives its storage back, and wakes who waits for its records. */
+    /** Releases its storage, and wakes pending fetches. */
     void delete() {
         for (Partition partition : partitions) {
             partition.log().delete();

@@ -41,7 +41,7 @@ public final class TopicAdmin implements Behaviour {
     private final Topics topics;
     private final Placement placement;
 
-    /** Changes the topics of a cluster. */
+    /** Creates the handler for a cluster's topics. */
     public TopicAdmin(Topics topics, Placement placement) {
         this.topics = topics;
         this.placement = placement;

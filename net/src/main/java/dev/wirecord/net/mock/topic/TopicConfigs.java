@@ -10,12 +10,12 @@ import dev.wirecord.net.mock.config.ResourceType;
 import java.util.Collection;
 import java.util.Map;
 
-/** The options of a cluster's topics. */
+/** The configs of a cluster's topics. */
 public final class TopicConfigs implements Configured {
 
     private final Topics topics;
 
-    /** Those of all topics. */
+    /** Creates the config resources of all topics. */
     public TopicConfigs(Topics topics) {
         this.topics = topics;
     }

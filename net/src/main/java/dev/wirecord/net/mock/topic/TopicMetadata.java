@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells clients which brokers and topics there are, and creates topics on demand. */
+/** Describes brokers and topics to clients, and auto-creates topics. */
 public final class TopicMetadata implements Behaviour {
 
     private static final int FIRST_WITH_TOPIC_IDS = 12;
@@ -42,9 +42,9 @@ public final class TopicMetadata implements Behaviour {
     private final boolean delaysAutoCreation;
 
     /**
-     * Describes the topics of a cluster.
+     * Creates the handler for a cluster.
      *
-     * @param newTopics where topics go that clients create by asking for them; empty when they may not
+     * @param newTopics assigns auto-created topics; empty if auto-creation is disabled
      * @param delaysAutoCreation whether the response that creates a topic reports it as unknown
      */
     public TopicMetadata(Cluster cluster, Topics topics, Optional<Placement> newTopics, boolean delaysAutoCreation) {
@@ -116,7 +116,7 @@ public final class TopicMetadata implements Behaviour {
                 .build();
     }
 
-    /** Brokers name any of them, as the real controllers are none of the clients' business. */
+    /** Returns a broker as the controller id, because KRaft does not expose controllers to clients. */
     private int controller() {
         return cluster.running().stream().findFirst().orElse(Node.NONE).id();
     }

@@ -4,7 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.Refusal;
 import java.util.regex.Pattern;
 
-/** Which names Kafka allows for topics. */
+/** Validates topic names as Kafka does. */
 final class TopicNames {
 
     private static final int MOST_CHARACTERS = 249;
@@ -17,9 +17,9 @@ final class TopicNames {
     }
 
     /**
-     * Checks the name of a new topic.
+     * Validates the name of a new topic.
      *
-     * @throws Refusal when it is not valid, or another topic's metrics would have the same name
+     * @throws Refusal if it is invalid, or collides with another topic in metric names
      */
     static void requireNew(String name, Topics topics) {
         if (!isValid(name)) {

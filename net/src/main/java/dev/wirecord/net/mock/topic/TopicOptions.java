@@ -15,10 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The options of Kafka 4.4's topics, with their defaults. Those that the mock heeds become {@link LogSettings}. */
+/** The topic configs of Kafka 4.4, with their defaults. Those that the mock applies become {@link LogSettings}. */
 public final class TopicOptions {
 
-    /** All of them. */
+    /** All topic config definitions. */
     public static final Options ALL = new Options(List.of(
             words("cleanup.policy", "log.cleanup.policy", OptionType.LIST, "delete", "compact", "delete"),
             number("compression.gzip.level", "compression.gzip.level", OptionType.INT, "-1", -1),
@@ -91,7 +91,7 @@ public final class TopicOptions {
 
     private TopicOptions() {}
 
-    /** The values that topics get from their brokers, which call them by other names. */
+    /** Returns the broker defaults under their topic config names. */
     static Map<String, String> inherited(BrokerDefaults ofBrokers) {
         Map<String, String> inherited = new HashMap<>();
         for (Option option : ALL.all()) {
@@ -104,9 +104,9 @@ public final class TopicOptions {
     }
 
     /**
-     * What the logs of a topic with these options do.
+     * Derives the log settings from topic configs.
      *
-     * @throws Refusal when an option does not exist, or cannot have its value
+     * @throws Refusal if a config is unknown or its value is invalid
      */
     static LogSettings settings(Map<String, String> options) {
         ALL.require(options);
@@ -126,7 +126,7 @@ public final class TopicOptions {
                 Long.parseLong(ALL.value(options, "retention.bytes")));
     }
 
-    /** Compacted topics keep their records, unless they are to be deleted as well. */
+    /** Returns the retention time, which is unlimited unless cleanup.policy includes delete. */
     private static long retentionMs(Map<String, String> options) {
         boolean deletes = Option.elements(ALL.value(options, "cleanup.policy")).contains("delete");
         return deletes ? Long.parseLong(ALL.value(options, "retention.ms")) : -1;

@@ -20,16 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes topics a page at a time, by their names (KIP-966). */
+/** Handles DescribeTopicPartitions, which pages through topics by name (KIP-966). */
 public final class TopicPages implements Behaviour {
 
-    /** What brokers have as max.request.partition.size.limit. */
+    /** The brokers' default of max.request.partition.size.limit. */
     private static final int MOST_PARTITIONS = 2000;
 
     private final Cluster cluster;
     private final Topics topics;
 
-    /** Describes the topics of a cluster. */
+    /** Creates the handler for a cluster. */
     public TopicPages(Cluster cluster, Topics topics) {
         this.cluster = cluster;
         this.topics = topics;

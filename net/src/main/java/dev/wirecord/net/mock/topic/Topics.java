@@ -25,40 +25,40 @@ public final class Topics {
     private BrokerDefaults ofBrokers = BrokerDefaults.NONE;
     private final List<Runnable> listeners = new ArrayList<>();
 
-    /** No topics yet. */
+    /** Creates an empty set of topics. */
     public Topics(Cluster cluster, Storage storage) {
         this.cluster = cluster;
         this.storage = storage;
     }
 
-    /** All topics, by their names. */
+    /** Returns all topics, ordered by name. */
     public Collection<Topic> all() {
         return List.copyOf(byName.values());
     }
 
-    /** The topic of that name. */
+    /** Returns the topic with this name. */
     public Optional<Topic> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** The topic with that id. */
+    /** Returns the topic with this id. */
     public Optional<Topic> find(UUID id) {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** What is set for all brokers, by the names that brokers have for it. */
+    /** Returns the broker defaults of topic configs. */
     BrokerDefaults ofBrokers() {
         return ofBrokers;
     }
 
-    /** Gives all topics what is set for all brokers, where they have no value of their own. */
+    /** Sets the broker defaults, which apply to all topics without an override. */
     public void inherit(BrokerDefaults newOfBrokers) {
         ofBrokers = newOfBrokers;
         Map<String, String> inherited = TopicOptions.inherited(ofBrokers);
         byName.values().forEach(topic -> topic.inherit(inherited));
     }
 
-    /** Tells a listener whenever topics or partitions came or went. */
+    /** Adds a listener that is called when topics or partitions are added or removed. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
@@ -66,9 +66,9 @@ public final class Topics {
     /**
      * Creates a topic.
      *
-     * @param replicas the brokers of each partition, the preferred leader first
-     * @param options its configuration, as far as it is not the default
-     * @throws Refusal when there is one of that name, or the configuration is wrong
+     * @param replicas the replicas of each partition, preferred leader first
+     * @param options the config overrides
+     * @throws Refusal if the topic already exists, or a config is invalid
      */
     public Topic create(String name, List<List<Integer>> replicas, Map<String, String> options) {
         TopicNames.requireNew(name, this);
@@ -86,7 +86,7 @@ public final class Topics {
         return topic;
     }
 
-    /** The topic of that name, which is created where there is none. */
+    /** Returns a topic, and creates it if it does not exist. */
     public Topic findOrCreate(String name, Placement placement) {
         return find(name).orElseGet(() -> add(name, placement.usual(), Map.of()));
     }
@@ -107,7 +107,7 @@ public final class Topics {
         changed();
     }
 
-    /** Chooses leaders where they do not run. */
+    /** Elects new leaders for the partitions whose leader is not running. */
     void elect() {
         all().forEach(topic -> topic.partitions().forEach(this::elect));
     }
@@ -116,7 +116,7 @@ public final class Topics {
         partition.elect(broker -> cluster.running(broker).isPresent());
     }
 
-    /** Gives a partition to other brokers, which have its records at once. */
+    /** Reassigns a partition to other brokers, which are in sync at once. */
     void place(Partition partition, List<Integer> brokers) {
         partition.place(brokers, broker -> cluster.running(broker).isPresent());
     }
@@ -129,7 +129,7 @@ public final class Topics {
         changed();
     }
 
-    /** Deletes the records that are too old or too many for their topics. */
+    /** Applies time-based and size-based retention to all topics. */
     public void retain(long now) {
         for (Topic topic : all()) {
             for (Partition partition : topic.partitions()) {

@@ -1,4 +1,4 @@
-/** The topics of a cluster, and what clients learn about them. */
+/** The topics of a cluster, and the APIs that describe and administer them. */
 @NullMarked
 package dev.wirecord.net.mock.topic;
 

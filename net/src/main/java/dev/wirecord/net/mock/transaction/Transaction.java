@@ -5,18 +5,15 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/**
- * The transactions of one transactional id, one after the other. There is no state between "ongoing" and "complete", as markers
- * are written at once.
- */
+/** The transaction state of one transactional id. There are no prepare states, because markers are written at once. */
 final class Transaction {
 
     private static final short NO_EPOCH = -1;
 
-    /** The last epoch is for fencing alone. */
+    /** The last epoch is reserved for fencing. */
     private static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
-    /** How things are, by the names that Kafka has for them. */
+    /** The transaction states, with Kafka's names. */
     enum State {
         EMPTY("Empty"),
         ONGOING("Ongoing"),
@@ -34,10 +31,10 @@ final class Transaction {
         }
     }
 
-    /** A partition that was written to. */
+    /** A partition in the transaction. */
     record Part(String topic, int partition) {}
 
-    /** What has to be told to partitions and groups when a transaction ends. */
+    /** The result of a transaction, for its partitions and groups. */
     record Outcome(long producerId, short epoch, boolean isCommitted, Set<Part> parts, Set<String> groups) {}
 
     private final LongSupplier newIds;
@@ -51,7 +48,7 @@ final class Transaction {
     private int timeoutMs;
     private long startTime = -1;
 
-    /** Begins without a transaction. */
+    /** Creates the state without an open transaction. */
     Transaction(LongSupplier newIds) {
         this.newIds = newIds;
         this.producerId = newIds.getAsLong();
@@ -73,7 +70,7 @@ final class Transaction {
         return timeoutMs;
     }
 
-    /** When the last transaction began, in milliseconds since 1970; -1 when there was none. */
+    /** Returns the start of the last transaction in epoch milliseconds; -1 if there was none. */
     long startTime() {
         return startTime;
     }
@@ -83,10 +80,10 @@ final class Transaction {
     }
 
     /**
-     * Lets a producer begin, and fences the ones before it.
+     * Initializes a producer, and fences earlier ones.
      *
-     * @param expectedId the id that the producer has already, or -1
-     * @param expectedEpoch the epoch that belongs to it
+     * @param expectedId the producer's current id, or -1
+     * @param expectedEpoch the producer's current epoch
      */
     KafkaError init(long expectedId, short expectedEpoch, int newTimeoutMs) {
         boolean isRecovering = expectedId >= 0 && epoch != NO_EPOCH;
@@ -146,9 +143,9 @@ final class Transaction {
     }
 
     /**
-     * Whether a producer may end its transaction now.
+     * Checks whether a producer may end its transaction.
      *
-     * @param bumpsEpochs whether every end takes a new epoch, as from version 5 of EndTxn on
+     * @param bumpsEpochs whether every transaction end bumps the epoch, as from EndTxn v5 on
      */
     Ending ending(long id, short producerEpoch, boolean isCommitted, boolean bumpsEpochs) {
         boolean isComplete = state == State.COMMITTED || state == State.ABORTED;
@@ -160,13 +157,13 @@ final class Transaction {
         if (error != KafkaError.NONE) {
             return new Ending(error);
         }
-        // A producer that does not announce its partitions may abort without knowing whether there are any.
+        // A producer that does not add partitions explicitly may abort without knowing whether there are any.
         return state == State.ONGOING || (bumpsEpochs && !isCommitted)
                 ? Ending.NOW
                 : new Ending(KafkaError.INVALID_TXN_STATE);
     }
 
-    /** What to do with the request to end a transaction: end it if there is no error, unless that has been done. */
+    /** The result of that check: an error, or whether the transaction still has to be ended. */
     record Ending(KafkaError error, boolean isDue) {
         static final Ending NOW = new Ending(KafkaError.NONE, true);
         static final Ending DONE = new Ending(KafkaError.NONE, false);

@@ -31,7 +31,7 @@ import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 
-/** Gives idempotent producers their ids, and begins and ends transactions. */
+/** Assigns ids to idempotent producers, and begins and ends transactions. */
 public final class TransactionCoordinator implements Behaviour {
 
     private static final int FIRST_THAT_BUMPS_EPOCHS = 5;
@@ -44,7 +44,7 @@ public final class TransactionCoordinator implements Behaviour {
     private final Transactions transactions;
     private final int maxTimeoutMs;
 
-    /** Coordinates the transactions of a cluster. */
+    /** Creates the coordinator for a cluster. */
     public TransactionCoordinator(Cluster cluster, Topics topics, Transactions transactions, StaticConfig config) {
         this.maxTimeoutMs = config.intValue("transaction.max.timeout.ms");
         this.cluster = cluster;

@@ -45,7 +45,7 @@ public final class TransactionListing implements Behaviour {
     private final Clock clock;
     private final Transactions transactions;
 
-    /** Describes the transactions of a cluster. */
+    /** Creates the handler for a cluster. */
     public TransactionListing(Cluster cluster, Clock clock, Transactions transactions) {
         this.cluster = cluster;
         this.clock = clock;

@@ -17,13 +17,13 @@ import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.Optional;
 
-/** Lets administrators end a transaction that hangs in a partition (KIP-664). */
+/** Handles WriteTxnMarkers, with which administrators abort a hanging transaction (KIP-664). */
 public final class TransactionMarkers implements Behaviour {
 
     private final Topics topics;
     private final Clock clock;
 
-    /** Ends transactions in the partitions of a cluster. */
+    /** Creates the handler for a cluster's topics. */
     public TransactionMarkers(Topics topics, Clock clock) {
         this.topics = topics;
         this.clock = clock;

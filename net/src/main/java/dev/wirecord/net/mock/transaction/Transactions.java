@@ -31,7 +31,7 @@ public final class Transactions implements OffsetTransactions {
     private final List<Listener> listeners = new ArrayList<>();
     private long lastProducerId = -1;
 
-    /** Writes the ends of transactions into the topics of a cluster. */
+    /** Creates an empty set of transactions, whose markers go to the given topics. */
     public Transactions(Topics topics, Clock clock, ClusterLock lock) {
         this.topics = topics;
         this.clock = clock;
@@ -66,9 +66,9 @@ public final class Transactions implements OffsetTransactions {
     }
 
     /**
-     * Whether a producer may write to a partition in its transaction now.
+     * Checks whether a producer may write to a partition in its transaction.
      *
-     * @param adds whether the partition becomes part of the transaction with this; otherwise it has to be part of it
+     * @param adds whether this adds the partition to the transaction; otherwise it must already be part of it
      * @return NONE, or the error that the producer gets
      */
     public KafkaError admit(
@@ -135,7 +135,7 @@ public final class Transactions implements OffsetTransactions {
         });
     }
 
-    /** Aborts the transactions that are open for too long, and fences their producers. */
+    /** Aborts the transactions that have timed out, and fences their producers. */
     private void abortOverdue() {
         long now = clock.millis();
         for (Transaction transaction : byId.values()) {
@@ -150,7 +150,7 @@ public final class Transactions implements OffsetTransactions {
         tell(transaction.end(false, true));
     }
 
-    /** Writes the end of a transaction to all partitions that have records of it, and tells the groups. */
+    /** Writes the markers to all partitions of a transaction, and notifies its groups. */
     void tell(Transaction.Outcome outcome) {
         for (Transaction.Part part : outcome.parts()) {
             topics.find(part.topic())

@@ -1,4 +1,4 @@
-/** The transaction coordinator: who may write in a transaction, and how it ends (KIP-98, KIP-890). */
+/** The transaction coordinator (KIP-98, KIP-890). */
 @NullMarked
 package dev.wirecord.net.mock.transaction;
 

@@ -26,16 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A group whose leader assigns the partitions, as clients and administrators see it. */
+/** A classic protocol group, whose leader assigns the partitions. */
 public final class ClassicGroup implements Group {
 
-    /** The first version of JoinGroup in which members join with an id that they were given before. */
+    /** The first JoinGroup version in which a new member must rejoin with its assigned member id. */
     private static final int FIRST_WITH_KNOWN_IDS = 4;
 
     private final Roster roster = new Roster();
     private final Generations generations;
 
-    /** An empty group. */
+    /** Creates an empty group. */
     public ClassicGroup(Timer timer, ClassicSettings settings) {
         this.generations = new Generations(timer, settings, roster);
     }
@@ -65,27 +65,27 @@ public final class ClassicGroup implements Group {
         return generations.state() == State.EMPTY;
     }
 
-    /** What all members do with their metadata in this generation; empty during a rebalance. */
+    /** Returns the protocol selected for this generation; empty during a rebalance. */
     public String protocol() {
         return generations.state() == State.STABLE ? generations.protocol() : "";
     }
 
-    /** The number of the present generation. */
+    /** Returns the current generation id. */
     public int generation() {
         return generations.number();
     }
 
-    /** Gives its members away, who join their new group when they hear of it. */
+    /** Hands its members over for a protocol migration. They rejoin their new group once they are notified. */
     public List<ClassicClient> release() {
         return generations.release();
     }
 
-    /** Takes over the members of a group that had another protocol, and lets them join. */
+    /** Takes over the members of a group of another protocol, and makes them rejoin. */
     public void adopt(int generation, List<ClassicClient> members) {
         generations.adopt(generation, members);
     }
 
-    /** Its members, in the order in which they came. */
+    /** Returns the members in join order. */
     public List<MemberView> members() {
         String known = protocol();
         return roster.members().stream()
@@ -99,10 +99,10 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * Takes a member in, or back.
+     * Handles the JoinGroup request of a new or existing member.
      *
-     * @return the answer, once all members are there
-     * @throws Refusal when it cannot be a member
+     * @return the response, once all members have joined
+     * @throws Refusal if the client cannot join
      */
     public CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, Caller caller) {
         requireSameProtocol(request);
@@ -147,10 +147,10 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * Gives a member its assignment.
+     * Handles a SyncGroup request.
      *
-     * @return the answer, once the leader has sent the assignments
-     * @throws Refusal when it is no member of this generation
+     * @return the response, once the leader has sent the assignments
+     * @throws Refusal if the client is not a member of this generation
      */
     public CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request) {
         ClassicMember member = require(request);
@@ -172,7 +172,7 @@ public final class ClassicGroup implements Group {
         return member;
     }
 
-    /** Old versions and clients do not say which protocol they have. */
+    /** Accepts a missing protocol, which old versions and clients do not send. */
     private static boolean contradicts(String said, String known) {
         return said != null && !said.equals(known);
     }
@@ -191,9 +191,9 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * Hears that a member is alive.
+     * Handles a heartbeat.
      *
-     * @throws Refusal when it is no member of this generation, or has to join again
+     * @throws Refusal if the client is not a member of this generation, or must rejoin
      */
     public void heartbeat(HeartbeatRequest request) {
         generations.heard(require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId())));

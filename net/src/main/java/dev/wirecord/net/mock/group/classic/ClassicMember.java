@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a classic group, and the answers that it waits for. */
+/** A member of a classic group, with its pending JoinGroup and SyncGroup responses. */
 final class ClassicMember {
 
     static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
@@ -44,7 +44,7 @@ final class ClassicMember {
         this.session = session;
     }
 
-    /** Comes with its group from the other protocol. */
+    /** Creates a member whose group is migrating from the consumer protocol. */
     ClassicMember(ClassicClient former, Alarm session) {
         this.id = former.id();
         this.instanceId = former.instanceId();
@@ -56,7 +56,7 @@ final class ClassicMember {
         this.isNew = false;
     }
 
-    /** What it takes along when its group changes the protocol. */
+    /** Returns the state that the member keeps when its group migrates. */
     ClassicClient describe(String protocol) {
         return new ClassicClient(
                 id,
@@ -93,12 +93,12 @@ final class ClassicMember {
         return rebalanceTimeout;
     }
 
-    /** The protocols that it knows, the best first. */
+    /** Returns its supported protocols, in order of preference. */
     List<JoinGroupRequestProtocol> protocols() {
         return protocols;
     }
 
-    /** What it says about itself in a protocol. */
+    /** Returns its metadata for a protocol. */
     ByteBuffer metadata(String protocol) {
         return protocols.stream()
                 .filter(known -> known.name().equals(protocol))
@@ -115,7 +115,7 @@ final class ClassicMember {
         assignment = partitions;
     }
 
-    /** Whether it has not been part of a generation yet. */
+    /** Returns whether it has not been part of a generation yet. */
     boolean isNew() {
         return isNew;
     }
@@ -128,7 +128,7 @@ final class ClassicMember {
         return syncing != null;
     }
 
-    /** Whether it has been told of a generation and did not ask for its assignment yet. */
+    /** Returns whether it has got its JoinGroup response but not yet sent SyncGroup. */
     boolean owesSync() {
         return owesSync;
     }
@@ -137,7 +137,7 @@ final class ClassicMember {
         owesSync = false;
     }
 
-    /** Takes what a request to join says, and waits for the answer. */
+    /** Applies a JoinGroup request, and returns the pending response. */
     CompletionStage<JoinGroupResponse> join(JoinGroupRequest request) {
         sessionTimeout = Duration.ofMillis(request.sessionTimeoutMs());
         rebalanceTimeout =
@@ -148,7 +148,7 @@ final class ClassicMember {
         return joining;
     }
 
-    /** Tells it of a generation, for which it need not have waited. */
+    /** Completes its JoinGroup response, if one is pending. */
     void joined(JoinGroupResponse response) {
         isNew = false;
         owesSync = true;
@@ -170,7 +170,7 @@ final class ClassicMember {
                 .build());
     }
 
-    /** Waits for the leader's assignment. */
+    /** Returns the pending SyncGroup response, which needs the leader's assignment. */
     CompletionStage<SyncGroupResponse> sync() {
         failSync(KafkaError.REBALANCE_IN_PROGRESS);
         hasSynced();
@@ -178,7 +178,7 @@ final class ClassicMember {
         return syncing;
     }
 
-    /** Ends its waiting for the leader. */
+    /** Completes its pending SyncGroup response. */
     void synced(SyncGroupResponse response) {
         CompletableFuture<SyncGroupResponse> waiting = syncing;
         syncing = null;
@@ -191,7 +191,7 @@ final class ClassicMember {
         synced(new SyncGroupResponseBuilder().errorCode(error.code()).build());
     }
 
-    /** Ends all its waiting, as it is no member any more. */
+    /** Fails its pending responses, because it is no longer a member. */
     void remove(KafkaError reason) {
         session.clear();
         failJoin(reason);

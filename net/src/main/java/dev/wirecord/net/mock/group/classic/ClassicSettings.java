@@ -3,10 +3,10 @@ package dev.wirecord.net.mock.group.classic;
 import java.time.Duration;
 
 /**
- * The time limits of a coordinator for classic groups.
+ * The coordinator's timeouts for classic groups.
  *
- * @param initialDelay how long a new group waits for more members, as group.initial.rebalance.delay.ms
- * @param shortestSession the least session time-out that clients may have
- * @param longestSession the greatest session time-out that clients may have
+ * @param initialDelay group.initial.rebalance.delay.ms: how long a new group waits for more members
+ * @param shortestSession group.min.session.timeout.ms
+ * @param longestSession group.max.session.timeout.ms
  */
 public record ClassicSettings(Duration initialDelay, Duration shortestSession, Duration longestSession) {}

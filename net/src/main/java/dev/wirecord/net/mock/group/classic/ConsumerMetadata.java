@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What consumers and their leader tell each other through the coordinator, which other members may do in their own way. */
+/**
+ * Reads and writes the subscriptions and assignments of the consumer protocol type. Other protocol types have their own
+ * formats.
+ */
 public final class ConsumerMetadata {
 
     static final String CONSUMER = "consumer";
@@ -26,12 +29,12 @@ public final class ConsumerMetadata {
 
     private ConsumerMetadata() {}
 
-    /** Whether members with this type of protocol are consumers. */
+    /** Returns whether a protocol type is that of consumers. */
     public static boolean isUsed(String protocolType) {
         return protocolType.equals(CONSUMER);
     }
 
-    /** What a member wants to read and has; empty when it does not say so as Kafka's consumers do. */
+    /** Decodes a subscription; empty if the metadata is not in the consumer format. */
     public static Optional<ConsumerProtocolSubscription> subscription(ByteBuffer metadata) {
         try {
             ByteReader reader = ByteReader.of(metadata);
@@ -42,7 +45,7 @@ public final class ConsumerMetadata {
         }
     }
 
-    /** What a leader would send to give a member its partitions. */
+    /** Encodes an assignment as a leader would. */
     public static ByteBuffer assignment(Set<TopicPartition> partitions) {
         Map<String, List<Integer>> byTopic = partitions.stream()
                 .collect(Collectors.groupingBy(
@@ -65,7 +68,7 @@ public final class ConsumerMetadata {
         return writer.toByteBuffer();
     }
 
-    /** The topics that a member wants to read; empty when it does not say so as Kafka's consumers do. */
+    /** Returns the subscribed topics; empty if the metadata is not in the consumer format. */
     static Optional<Set<String>> topics(ByteBuffer metadata) {
         return read(
                 metadata,
@@ -74,7 +77,7 @@ public final class ConsumerMetadata {
                         .topics()));
     }
 
-    /** The partitions that a member has got; none when the leader does not say so as Kafka's consumers do. */
+    /** Returns the assigned partitions; none if the assignment is not in the consumer format. */
     static Set<TopicPartition> partitions(ByteBuffer assignment) {
         return read(
                         assignment,
@@ -85,7 +88,7 @@ public final class ConsumerMetadata {
                 .orElse(Set.of());
     }
 
-    /** All versions begin as the first one does, after their number. */
+    /** Reads any version as version 0, with which all versions begin after the version prefix. */
     private static <T> Optional<T> read(ByteBuffer message, Function<ByteReader, T> read) {
         try {
             ByteReader reader = ByteReader.of(message);

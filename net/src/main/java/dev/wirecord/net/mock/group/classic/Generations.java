@@ -22,7 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The generations of a classic group. In each, all members join, then the leader sends the assignments, for which the others wait.
+ * The rebalances of a classic group. In each generation all members join, and then wait until the leader sends the
+ * assignments.
  */
 final class Generations {
 
@@ -41,14 +42,14 @@ final class Generations {
 
     private static final int FIRST_WITH_SKIPPED_ASSIGNMENT = 9;
 
-    /** How long those who join for the first time may wait, whatever their session time-out is. */
+    /** How long a new member may wait in its first join, regardless of its session timeout. */
     private static final Duration NEWCOMERS_LIMIT = Duration.ofMinutes(5);
 
     private final Timer timer;
     private final ClassicSettings settings;
     private final Roster roster;
 
-    /** Those who were given a member id and have to join with it, with their time limits. */
+    /** The pending members, which have a member id and must rejoin with it, and their timeouts. */
     private final Map<String, Alarm> expected = new HashMap<>();
 
     private final Alarm rebalance;
@@ -70,7 +71,7 @@ final class Generations {
         return state;
     }
 
-    /** The number of the present generation; 0 before the first. */
+    /** Returns the current generation id; 0 before the first. */
     int number() {
         return number;
     }
@@ -79,12 +80,12 @@ final class Generations {
         return protocolType;
     }
 
-    /** What all members do with their metadata; empty before the first generation. */
+    /** Returns the selected protocol; empty before the first generation. */
     String protocol() {
         return protocol;
     }
 
-    /** Waits some time for a client to join with the id that it was given. */
+    /** Adds a pending member, which must rejoin with its member id within the timeout. */
     void expect(String id, Duration limit) {
         Alarm alarm = new Alarm(timer);
         alarm.set(limit, () -> {
@@ -94,7 +95,7 @@ final class Generations {
         expected.put(id, alarm);
     }
 
-    /** Stops waiting for a client; false if nobody waited for it. */
+    /** Removes a pending member, and returns false if there was none. */
     boolean wasExpected(String id) {
         Alarm limit = expected.remove(id);
         if (limit != null) {
@@ -103,7 +104,7 @@ final class Generations {
         return limit != null;
     }
 
-    /** Takes a new member in. */
+    /** Adds a new member. */
     CompletionStage<JoinGroupResponse> add(String id, JoinGroupRequest request, Caller caller) {
         ClassicMember member = new ClassicMember(id, request, caller, new Alarm(timer));
         CompletionStage<JoinGroupResponse> answer = member.join(request);
@@ -117,7 +118,7 @@ final class Generations {
         return answer;
     }
 
-    /** Lets a member join again, or tells it of the generation that it is in. */
+    /** Rejoins a member, or responds at once with its current generation. */
     CompletionStage<JoinGroupResponse> rejoin(ClassicMember member, JoinGroupRequest request) {
         boolean isUpToDate = member.protocols().equals(request.protocols())
                 && (state == State.SYNCING || (state == State.STABLE && !roster.isLeader(member)));
@@ -129,7 +130,7 @@ final class Generations {
         return answer;
     }
 
-    /** A static member that was started again gets the place that it had. */
+    /** Replaces a static member with its restarted instance. */
     CompletionStage<JoinGroupResponse> replace(
             ClassicMember former, String id, JoinGroupRequest request, Caller caller) {
         String formerLeader = roster.leader();
@@ -145,7 +146,8 @@ final class Generations {
                             ? generation(member)
                                     .skipAssignment(roster.isLeader(member))
                                     .build()
-                            // As the former leader is gone, nobody assigns partitions anew.
+                            // Naming the former leader, which is gone, keeps all members from computing a new
+                            // assignment.
                             : generation(member)
                                     .leader(formerLeader)
                                     .members(List.of())
@@ -159,7 +161,7 @@ final class Generations {
         return answer;
     }
 
-    /** What a member is told about the generation; the leader also learns who the others are. */
+    /** Builds a member's JoinGroup response. The leader's also lists the members. */
     private JoinGroupResponseBuilder generation(ClassicMember member) {
         return new JoinGroupResponseBuilder()
                 .generationId(number)
@@ -181,7 +183,7 @@ final class Generations {
                 .build();
     }
 
-    /** Lets all members join again, unless they are doing so. */
+    /** Starts a rebalance, unless one is in progress. */
     private void rebalance() {
         if (state == State.JOINING) {
             completeIfAllJoined();
@@ -204,7 +206,7 @@ final class Generations {
         }
     }
 
-    /** Members of a new group come one after the other, so each of them gives the next one some time. */
+    /** Delays the first rebalance. Members of a new group arrive one by one, so each extends the delay. */
     private void waitForNewcomers(Duration delay, Duration atMost) {
         hasNewcomers = false;
         rebalance.set(delay, () -> {
@@ -217,14 +219,14 @@ final class Generations {
         });
     }
 
-    /** Goes on when nobody is left to wait for. */
+    /** Completes the join phase if all members have joined. */
     void completeIfAllJoined() {
         if (state == State.JOINING && !isFirstRebalance && expected.isEmpty() && roster.all(ClassicMember::isJoining)) {
             completeJoin();
         }
     }
 
-    /** Begins a generation with those who have joined. Static members keep their places while they are away. */
+    /** Starts a generation with the members that have joined. Absent static members stay in the group. */
     private void completeJoin() {
         rebalance.clear();
         roster.members().stream()
@@ -249,7 +251,7 @@ final class Generations {
         rebalance.set(roster.rebalanceTimeout(), this::removeSilent);
     }
 
-    /** Members that never ask for their assignment hold partitions that nobody reads. */
+    /** Removes members that never sent SyncGroup, because their partitions would not be consumed. */
     private void removeSilent() {
         List<ClassicMember> silent =
                 roster.members().stream().filter(ClassicMember::owesSync).toList();
@@ -259,7 +261,7 @@ final class Generations {
         }
     }
 
-    /** Gives a member its assignment, once the leader has sent the assignments. */
+    /** Returns a member's assignment, once the leader has sent the assignments. */
     CompletionStage<SyncGroupResponse> sync(ClassicMember member, List<SyncGroupRequestAssignment> assignments) {
         if (state == State.STABLE) {
             member.hasSynced();
@@ -293,7 +295,7 @@ final class Generations {
                 .build();
     }
 
-    /** Gives a member another session time-out to be heard of again. */
+    /** Restarts a member's session timeout. */
     void heard(ClassicMember member) {
         member.session().set(member.sessionTimeout(), () -> {
             boolean isWaiting = member.isJoining() || member.isSyncing();
@@ -303,7 +305,7 @@ final class Generations {
         });
     }
 
-    /** Lets the others go on without a member. */
+    /** Removes a member, and rebalances the others. */
     void remove(ClassicMember member) {
         dismiss(member);
         rebalance();
@@ -315,7 +317,7 @@ final class Generations {
     }
 
     List<ClassicClient> release() {
-        // Members that join for the first time have no protocol in common yet.
+        // New members have no common protocol yet.
         String known = protocol.isEmpty() ? roster.vote() : protocol;
         List<ClassicClient> released =
                 roster.members().stream().map(member -> member.describe(known)).toList();
@@ -339,7 +341,7 @@ final class Generations {
         rebalance();
     }
 
-    /** Ends everything that members and clients wait for. */
+    /** Ends all pending responses and timers. */
     void end() {
         rebalance.clear();
         expected.values().forEach(Alarm::clear);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The members of a classic group, which of them leads, and what they have in common. */
+/** The members of a classic group, their leader and their common protocols. */
 final class Roster {
 
     private final Map<String, ClassicMember> byId = new LinkedHashMap<>();
@@ -43,9 +43,9 @@ final class Roster {
     }
 
     /**
-     * The member that a client says it is.
+     * Returns the member that a request identifies.
      *
-     * @throws Refusal when there is no such member, or another one has its instance id
+     * @throws Refusal if there is no such member, or another one has its instance id
      */
     ClassicMember require(Identity client) {
         Optional<ClassicMember> found =
@@ -73,7 +73,7 @@ final class Roster {
         }
     }
 
-    /** Puts a member in the place of another one, which may have been the leader. */
+    /** Replaces a member, also as the leader. */
     void replace(ClassicMember former, ClassicMember successor) {
         byId.remove(former.id());
         byId.put(successor.id(), successor);
@@ -82,7 +82,7 @@ final class Roster {
         }
     }
 
-    /** The leader's member id; empty in an empty group. */
+    /** Returns the leader's member id; empty in an empty group. */
     String leader() {
         return leader;
     }
@@ -91,7 +91,7 @@ final class Roster {
         return leader.equals(member.id());
     }
 
-    /** Finds a leader among those who have joined; false when nobody has. */
+    /** Elects a leader among the members that have joined, and returns false if none has. */
     boolean electLeader() {
         Optional<ClassicMember> present = find(leader)
                 .filter(ClassicMember::isJoining)
@@ -108,7 +108,7 @@ final class Roster {
                 .orElse(Duration.ZERO);
     }
 
-    /** Whether all members know one of the protocols of a client that wants to join. */
+    /** Returns whether all members support one of the protocols of a joining client. */
     boolean understands(JoinGroupRequest request) {
         return request.protocols().stream().anyMatch(protocol -> all(member -> knows(member, protocol.name())));
     }
@@ -117,7 +117,7 @@ final class Roster {
         return member.protocols().stream().anyMatch(known -> known.name().equals(protocol));
     }
 
-    /** The protocol that most members prefer, of those that all know. */
+    /** Selects the protocol that most members prefer among those that all support. */
     String vote() {
         Map<String, Integer> votes = new HashMap<>();
         for (ClassicMember member : byId.values()) {

@@ -1,4 +1,4 @@
-/** Groups by the classic protocol, in which a member assigns the partitions. */
+/** Classic protocol groups, in which a member assigns the partitions. */
 @NullMarked
 package dev.wirecord.net.mock.group.classic;
 

@@ -8,15 +8,15 @@ import java.util.Set;
 interface Assignor {
 
     /**
-     * What an assignor knows of a member.
+     * A member as an assignor sees it.
      *
      * @param id its member id
-     * @param place what a static member keeps when it is started again; the member id of all others
-     * @param topics the topics that it reads
-     * @param former the partitions that it was to have until now
+     * @param place the identity that a static member keeps over restarts; otherwise the member id
+     * @param topics its subscribed topics
+     * @param former its previous target assignment
      */
     record Candidate(String id, String place, Set<ReadableTopic> topics, Set<TopicIdPartition> former) {}
 
-    /** Gives each partition that somebody wants to read to one member; the result has an entry for each of them. */
+    /** Assigns each subscribed partition to one member. The result has an entry for every member. */
     Map<String, Set<TopicIdPartition>> assign(List<Candidate> members);
 }

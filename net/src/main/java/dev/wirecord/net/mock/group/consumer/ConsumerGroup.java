@@ -28,15 +28,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group whose coordinator assigns the partitions. Whenever members or topics change, the group's epoch grows, and each member
- * comes to its new partitions at its own pace.
+ * A consumer group (KIP-848), whose coordinator assigns the partitions. Each change of members or topics bumps the
+ * group epoch, and members reconcile to their target assignments independently.
  */
 public final class ConsumerGroup implements Group {
 
-    /** The epoch of those who join. */
+    /** The member epoch of a joining member. */
     private static final int JOINING = 0;
 
-    /** The first version of OffsetCommit that such members may use. */
+    /** The first OffsetCommit version that members of a consumer group may use. */
     private static final int FIRST_COMMIT = 9;
 
     private final Timer timer;
@@ -47,13 +47,13 @@ public final class ConsumerGroup implements Group {
     private Set<ReadableTopic> subscribed = Set.of();
     private Runnable onlyClassic = () -> {};
 
-    /** Brokers begin with the same number. */
+    /** The initial value is the same as on brokers. */
     private int epoch = 1;
 
     /**
-     * An empty group.
+     * Creates an empty group.
      *
-     * @param topics the topics that there are at the moment
+     * @param topics supplies the current topics
      */
     public ConsumerGroup(
             Timer timer, Supplier<ConsumerSettings> settings, Supplier<? extends Collection<ReadableTopic>> topics) {
@@ -93,25 +93,25 @@ public final class ConsumerGroup implements Group {
         return roster.isEmpty();
     }
 
-    /** How often partitions had to be assigned anew. */
+    /** Returns the group epoch. */
     public int epoch() {
         return epoch;
     }
 
-    /** The epoch for which partitions were assigned. */
+    /** Returns the epoch of the target assignment. */
     public int targetEpoch() {
         return target.epoch();
     }
 
-    /** How partitions are assigned. */
+    /** Returns the name of the server assignor. */
     public String assignor() {
         return target.assignor();
     }
 
     /**
-     * Hears from a member, or from one that joins or leaves.
+     * Handles a heartbeat, including those that join or leave.
      *
-     * @throws Refusal when it has to join anew, or cannot be a member
+     * @throws Refusal if the member must rejoin, or cannot join
      */
     public ConsumerGroupHeartbeatResponse heartbeat(ConsumerGroupHeartbeatRequest request, Caller caller) {
         return request.memberEpoch() < JOINING ? leave(request) : heartbeat(request, Optional.empty(), caller);
@@ -152,12 +152,12 @@ public final class ConsumerGroup implements Group {
         member.session().set(session, () -> remove(member));
     }
 
-    /** Does something when the last member that speaks the new protocol has gone, and others are left. */
+    /** Sets the action to run when the last consumer protocol member has left and classic members remain. */
     public void onlyClassic(Runnable action) {
         onlyClassic = action;
     }
 
-    /** Takes over the members of a group that had the classic protocol. */
+    /** Takes over the members of a classic group. */
     public void adopt(int generation, List<ClassicClient> clients) {
         epoch = Math.max(epoch, generation);
         target.proceed(epoch);
@@ -179,7 +179,7 @@ public final class ConsumerGroup implements Group {
         return new ConsumerMember(id, instanceId, client, new Alarm(timer), new Alarm(timer));
     }
 
-    /** Gives its members away, who all speak the classic protocol. */
+    /** Hands over its members, which all use the classic protocol. */
     public List<ClassicClient> release() {
         List<ClassicClient> released = roster.members().stream()
                 .flatMap(member -> member.classic().stream())
@@ -192,16 +192,16 @@ public final class ConsumerGroup implements Group {
         return released;
     }
 
-    /** The epoch of a member; 0 when it is none yet. */
+    /** Returns the epoch of a member; 0 if it has not joined yet. */
     public int epochOf(String memberId) {
         return roster.find(memberId).map(ConsumerMember::epoch).orElse(JOINING);
     }
 
     /**
-     * Takes in, or back, a member that speaks the classic protocol.
+     * Joins or rejoins a classic protocol member.
      *
-     * @param request what it wants, as members say by the new protocol
-     * @throws Refusal when it cannot be a member
+     * @param request its JoinGroup request, translated to a heartbeat
+     * @throws Refusal if the client cannot join
      */
     public ConsumerGroupHeartbeatResponse join(
             ConsumerGroupHeartbeatRequest request, ClassicClient client, Caller caller) {
@@ -213,10 +213,10 @@ public final class ConsumerGroup implements Group {
     }
 
     /**
-     * Hears from a member that speaks the classic protocol.
+     * Handles a request of a classic protocol member.
      *
-     * @return whether it has to join before it can be told its partitions
-     * @throws Refusal when it is no member, or does not know its epoch
+     * @return whether it must rejoin before it can get its assignment
+     * @throws Refusal if it is not a member, or has another epoch
      */
     public boolean isBehind(Identity client) {
         ConsumerMember member = requireClassic(client);
@@ -224,10 +224,10 @@ public final class ConsumerGroup implements Group {
     }
 
     /**
-     * Hears from a member that speaks the classic protocol.
+     * Handles a request of a classic protocol member.
      *
-     * @return whether it learns of other partitions when it joins again
-     * @throws Refusal when it is no member, or does not know its epoch
+     * @return whether rejoining would change its assignment
+     * @throws Refusal if it is not a member, or has another epoch
      */
     public boolean hasNews(Identity client) {
         ConsumerMember member = requireClassic(client);
@@ -274,7 +274,7 @@ public final class ConsumerGroup implements Group {
     }
 
     private ConsumerMember replace(ConsumerMember former, String id, Optional<ClassicClient> classic, Caller caller) {
-        // Static members of the classic protocol do not say that they leave.
+        // Static members of the classic protocol do not send LeaveGroup.
         boolean mustHaveLeft = former.classic().isEmpty() && classic.isEmpty();
         if (mustHaveLeft && former.epoch() != ConsumerMember.AWAY) {
             throw new Refusal(
@@ -330,7 +330,10 @@ public final class ConsumerGroup implements Group {
         }
     }
 
-    /** Begins another epoch if a member or the topics have changed, and assigns partitions if nobody has done so in it. */
+    /**
+     * Bumps the group epoch if members or topics have changed, and computes the target assignment if the epoch has
+     * none.
+     */
     private void assignAnew(boolean hasChanged) {
         Collection<ReadableTopic> existing = topics.get();
         Set<ReadableTopic> now = existing.stream()
@@ -366,7 +369,7 @@ public final class ConsumerGroup implements Group {
                 .build();
     }
 
-    /** Its members, in the order in which they came. */
+    /** Returns the members in join order. */
     public List<ConsumerMemberView> members() {
         return roster.members().stream()
                 .map(member -> new ConsumerMemberView(
@@ -452,7 +455,7 @@ public final class ConsumerGroup implements Group {
     @Override
     public void heard(String memberId) {}
 
-    /** Administrators name static members in this way, and members that speak the classic protocol themselves. */
+    /** Handles LeaveGroup, which administrators send for static members, and classic members for themselves. */
     @Override
     public void leave(String memberId, @Nullable String instanceId) {
         Optional<ConsumerMember> member = memberId.isEmpty()

@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a consumer group, on its way from the partitions that it has to those that it is to have. It first gives up what
- * others get, and then takes what others have given up.
+ * A member of a consumer group, which reconciles its current assignment with its target. It first revokes the
+ * partitions that move to others, and then takes those that others have revoked.
  */
 final class ConsumerMember {
 
-    /** The epoch of a static member that is away, and will be back. */
+    /** The epoch of a static member that has left temporarily. */
     static final int AWAY = -2;
 
     private final String id;
@@ -35,7 +35,7 @@ final class ConsumerMember {
     private int formerEpoch;
     private boolean waits;
 
-    /** The partitions that it may read, with the epochs in which it got them. */
+    /** The assigned partitions, with the epochs in which they were assigned. */
     private Map<TopicIdPartition, Integer> assigned = Map.of();
 
     private Set<TopicIdPartition> revoking = Set.of();
@@ -72,7 +72,7 @@ final class ConsumerMember {
         return subscription;
     }
 
-    /** What it says about itself by the classic protocol; empty when it speaks the new one. */
+    /** Returns its classic protocol metadata; empty if it uses the consumer protocol. */
     Optional<ClassicClient> classic() {
         return classic;
     }
@@ -81,7 +81,7 @@ final class ConsumerMember {
         classic = newClassic;
     }
 
-    /** Comes with its group from the classic protocol. */
+    /** Takes over the state of a member whose group is migrating from the classic protocol. */
     void adopt(ClassicClient former, Set<TopicIdPartition> partitions, int generation) {
         classic = Optional.of(former);
         subscription = new Subscription(former.topics(), "");
@@ -91,7 +91,7 @@ final class ConsumerMember {
         partitions.forEach(partition -> assigned.put(partition, generation));
     }
 
-    /** The assignor that it prefers; empty when it does not care. */
+    /** Returns its preferred assignor; empty if it has none. */
     String assignor() {
         return assignor;
     }
@@ -116,12 +116,12 @@ final class ConsumerMember {
         return assigned.keySet();
     }
 
-    /** Whether it has a partition since some epoch, or longer. */
+    /** Returns whether it has owned a partition since the given epoch or earlier. */
     boolean hasSince(int since, TopicIdPartition partition) {
         return assigned.getOrDefault(partition, Integer.MAX_VALUE) <= since;
     }
 
-    /** Whether somebody has given up what it waits for. */
+    /** Returns whether a partition that it is waiting for has been released. */
     boolean canProceed(Set<TopicIdPartition> target, Predicate<TopicIdPartition> isFree) {
         return waits
                 && target.stream().anyMatch(partition -> !assigned.containsKey(partition) && isFree.test(partition));
@@ -131,20 +131,20 @@ final class ConsumerMember {
         return !revoking.isEmpty();
     }
 
-    /** Whether nobody else may have a partition yet. */
+    /** Returns whether it still owns a partition, so that no other member may get it. */
     boolean holds(TopicIdPartition partition) {
         return assigned.containsKey(partition) || revoking.contains(partition);
     }
 
-    /** Whether it has all that it is to have since some epoch. */
+    /** Returns whether it has fully reconciled to the target epoch. */
     boolean isSettled(int targetEpoch) {
         return epoch == targetEpoch && !waits && revoking.isEmpty();
     }
 
     /**
-     * Takes what a heartbeat says about it, which is only what has changed.
+     * Applies the fields of a heartbeat, which carries only those that have changed.
      *
-     * @return whether partitions have to be assigned anew
+     * @return whether a new target assignment is needed
      */
     boolean update(
             Optional<Subscription> newSubscription,
@@ -166,13 +166,13 @@ final class ConsumerMember {
         return hasChanged;
     }
 
-    /** Begins anew, without partitions. */
+    /** Resets the member, without partitions. */
     void rejoin() {
         epoch = 0;
         formerEpoch = 0;
     }
 
-    /** Takes the place of a static member that has been away. */
+    /** Replaces a static member that has left temporarily. */
     void succeed(ConsumerMember former) {
         subscription = former.subscription;
         assignor = former.assignor;
@@ -181,7 +181,7 @@ final class ConsumerMember {
         assigned = former.assigned;
     }
 
-    /** Keeps its partitions while it is away. */
+    /** Leaves temporarily, and keeps its partitions. */
     void leaveForNow() {
         epoch = AWAY;
         revoking = Set.of();
@@ -189,10 +189,10 @@ final class ConsumerMember {
     }
 
     /**
-     * Goes as far towards its new partitions as others let it.
+     * Moves towards the target assignment, as far as other members have released their partitions.
      *
-     * @param isFree whether nobody else holds a partition
-     * @param owned the partitions that it says it has; empty when nothing has changed for it
+     * @param isFree whether no other member owns a partition
+     * @param owned the partitions that the member reports as owned; empty if they are unchanged
      */
     void reconcile(
             int targetEpoch,

@@ -6,18 +6,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a consumer group, as administrators see it.
+ * The description of a consumer group member.
  *
  * @param id its member id
  * @param instanceId its group.instance.id; null unless it is static
- * @param rackId where it is; null when it did not say
- * @param epoch how far it has come with the group
- * @param client who it is
- * @param topics the topics that it names
- * @param regex a pattern for further topics; empty for none
- * @param assigned the partitions that it may read
- * @param target the partitions that it is to have
- * @param isClassic whether it speaks the classic protocol
+ * @param rackId its rack id, or null
+ * @param epoch its member epoch
+ * @param client its client
+ * @param topics its subscribed topic names
+ * @param regex its subscribed topic regex; empty for none
+ * @param assigned its current assignment
+ * @param target its target assignment
+ * @param isClassic whether it uses the classic protocol
  */
 public record ConsumerMemberView(
         String id,

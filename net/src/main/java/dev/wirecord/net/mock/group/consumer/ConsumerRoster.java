@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The members of a consumer group, in the order in which they came. */
+/** The members of a consumer group, in join order. */
 final class ConsumerRoster {
 
     private final Map<String, ConsumerMember> byId = new LinkedHashMap<>();
@@ -33,9 +33,9 @@ final class ConsumerRoster {
     }
 
     /**
-     * The member that a client says it is.
+     * Returns the member that a request identifies.
      *
-     * @throws Refusal when there is no such member, or another one has its instance id
+     * @throws Refusal if there is no such member, or another one has its instance id
      */
     ConsumerMember require(String memberId, @Nullable String instanceId) {
         ConsumerMember member = (instanceId == null ? find(memberId) : findStatic(instanceId))
@@ -56,7 +56,7 @@ final class ConsumerRoster {
         byId.remove(member.id());
     }
 
-    /** Whether nobody else holds a partition. */
+    /** Returns whether no other member owns a partition. */
     boolean isFree(TopicIdPartition partition, ConsumerMember member) {
         return byId.values().stream().noneMatch(other -> other != member && other.holds(partition));
     }
@@ -65,7 +65,7 @@ final class ConsumerRoster {
         return byId.values().stream().anyMatch(member -> member.subscription().includes(topic));
     }
 
-    /** Whether there are members, and none of them speaks the new protocol. */
+    /** Returns whether the group has members, and all use the classic protocol. */
     boolean isClassic() {
         return !isEmpty()
                 && byId.values().stream().allMatch(member -> member.classic().isPresent());

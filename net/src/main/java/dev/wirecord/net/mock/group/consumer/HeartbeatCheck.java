@@ -7,7 +7,7 @@ import dev.wirecord.net.internal.re2j.PatternSyntaxException;
 import dev.wirecord.net.mock.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a heartbeat makes sense, whatever the group is like. */
+/** Validates a ConsumerGroupHeartbeat request, independently of the group's state. */
 public final class HeartbeatCheck {
 
     private static final int FIRST_WITH_OWN_IDS = 1;
@@ -15,9 +15,9 @@ public final class HeartbeatCheck {
     private HeartbeatCheck() {}
 
     /**
-     * Requires that a heartbeat has what it needs.
+     * Validates a heartbeat.
      *
-     * @throws Refusal when something is missing, or contradicts the rest
+     * @throws Refusal if a field is missing or inconsistent
      */
     public static void require(ConsumerGroupHeartbeatRequest request, int version) {
         boolean isJoining = request.memberEpoch() == 0;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Gives each member neighbouring partitions of a topic, and the same numbers in topics of the same size. */
+/** Assigns each member a contiguous range of a topic's partitions, and the same range in topics of equal size. */
 final class RangeAssignor implements Assignor {
 
     @Override
@@ -32,7 +32,9 @@ final class RangeAssignor implements Assignor {
         return assignment;
     }
 
-    /** Who gets a partition. The first readers have one more than the others when they do not divide evenly. */
+    /**
+     * Returns the index of the member that gets a partition. The first members get one more if the division is uneven.
+     */
     private static int reader(int partition, int partitions, int readers) {
         int share = partitions / readers;
         int larger = partitions % readers;

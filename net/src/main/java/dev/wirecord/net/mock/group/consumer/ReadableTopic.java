@@ -5,11 +5,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A topic that members can read.
+ * A topic that members can subscribe to.
  *
  * @param name its name
  * @param id its id
- * @param partitions how many partitions it has
+ * @param partitions its partition count
  */
 public record ReadableTopic(String name, UUID id, int partitions) {
 

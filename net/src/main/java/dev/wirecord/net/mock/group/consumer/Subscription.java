@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which topics a member wants to read. */
+/** The topic subscription of a member. */
 final class Subscription {
 
     static final Subscription NONE = new Subscription(Set.of(), "");
@@ -16,10 +16,10 @@ final class Subscription {
     private final @Nullable Pattern pattern;
 
     /**
-     * A subscription to topics.
+     * Creates a subscription.
      *
-     * @param names their names
-     * @param regex a pattern for names of further topics; empty for none
+     * @param names the topic names
+     * @param regex a pattern for further topics; empty for none
      */
     Subscription(Set<String> names, String regex) {
         this.names = names;
@@ -27,7 +27,7 @@ final class Subscription {
         this.pattern = regex.isEmpty() ? null : Pattern.compile(regex);
     }
 
-    /** What a member reads from now on; empty when it does not say. */
+    /** Returns the new subscription in a heartbeat; empty if it carries none. */
     static Optional<Subscription> of(ConsumerGroupHeartbeatRequest request, Subscription before) {
         if (request.subscribedTopicNames() == null && request.subscribedTopicRegex() == null) {
             return Optional.empty();

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The partitions that each member of a consumer group is to have, whether or not it has got there yet. */
+/** The target assignment of a consumer group, which its members may not have reached yet. */
 final class TargetAssignment {
 
     private static final String PREFERRED_ASSIGNOR = "uniform";
@@ -18,30 +18,30 @@ final class TargetAssignment {
     private final Map<String, Set<TopicIdPartition>> byMember = new HashMap<>();
     private String assignor = PREFERRED_ASSIGNOR;
 
-    /** Brokers begin with the same number. */
+    /** The initial value is the same as on brokers. */
     private int epoch = 1;
 
-    /** Whether members may ask for an assignor. */
+    /** Returns whether a server assignor is supported. */
     static boolean hasAssignor(String name) {
         return ASSIGNORS.containsKey(name);
     }
 
-    /** How partitions are assigned. */
+    /** Returns the name of the server assignor. */
     String assignor() {
         return assignor;
     }
 
-    /** The epoch of the group for which partitions were assigned. */
+    /** Returns the group epoch for which this assignment was computed. */
     int epoch() {
         return epoch;
     }
 
-    /** What a member is to have. */
+    /** Returns a member's target partitions. */
     Set<TopicIdPartition> of(ConsumerMember member) {
         return byMember.getOrDefault(member.id(), Set.of());
     }
 
-    /** Assigns the partitions of the topics that members read. */
+    /** Assigns the partitions of the subscribed topics. */
     void assign(int newEpoch, Collection<ConsumerMember> members, Set<ReadableTopic> topics) {
         assignor = vote(members);
         Map<String, Set<TopicIdPartition>> assignment = ASSIGNORS
@@ -64,7 +64,7 @@ final class TargetAssignment {
                 of(member));
     }
 
-    /** The assignor that most members prefer. */
+    /** Returns the assignor that most members prefer. */
     private static String vote(Collection<ConsumerMember> members) {
         return members.stream()
                 .map(ConsumerMember::assignor)
@@ -77,7 +77,7 @@ final class TargetAssignment {
                 .orElse(PREFERRED_ASSIGNOR);
     }
 
-    /** Gives the place of a static member to the one that comes after it. */
+    /** Passes a static member's target on to its successor. */
     void replace(ConsumerMember former, ConsumerMember member) {
         Set<TopicIdPartition> share = byMember.remove(former.id());
         if (share != null) {
@@ -85,17 +85,17 @@ final class TargetAssignment {
         }
     }
 
-    /** Begins with what a member had before its group changed the protocol. */
+    /** Starts with the assignment that a member had before its group migrated. */
     void keep(ConsumerMember member) {
         byMember.put(member.id(), Set.copyOf(member.assigned()));
     }
 
-    /** Takes a member out. What it had is assigned with the next epoch. */
+    /** Removes a member. Its partitions are reassigned in the next epoch. */
     void remove(ConsumerMember member) {
         byMember.remove(member.id());
     }
 
-    /** Goes on to an epoch in which nobody is left to have partitions. */
+    /** Moves to an epoch in which the group has no members. */
     void proceed(int newEpoch) {
         epoch = newEpoch;
     }

@@ -9,17 +9,17 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * A partition that members get.
+ * A partition, identified by topic id.
  *
- * @param topicId the id of its topic
- * @param partition its number
+ * @param topicId the topic id
+ * @param partition the partition index
  */
 public record TopicIdPartition(UUID topicId, int partition) implements Comparable<TopicIdPartition> {
 
     private static final Comparator<TopicIdPartition> ORDER =
             Comparator.comparing(TopicIdPartition::topicId).thenComparing(TopicIdPartition::partition);
 
-    /** The numbers of partitions by the ids of their topics, in order. */
+    /** Groups partition indexes by topic id, in order. */
     public static Map<UUID, List<Integer>> byTopic(Collection<TopicIdPartition> partitions) {
         return partitions.stream()
                 .sorted()

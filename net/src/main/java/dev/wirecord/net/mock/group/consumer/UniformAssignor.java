@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Gives all members the same number of partitions, as far as they read the same topics, and moves as few as possible. */
+/** Balances partitions evenly, as far as subscriptions allow, and moves as few as possible. */
 final class UniformAssignor implements Assignor {
 
-    /** What a member has so far. */
+    /** The partitions assigned to a member so far. */
     private record Share(String member, Set<TopicIdPartition> partitions) {
 
         int size() {
@@ -22,7 +22,7 @@ final class UniformAssignor implements Assignor {
         }
     }
 
-    /** A partition, and who could have it. */
+    /** A partition and its candidate members. */
     private static final class Place {
 
         private final TopicIdPartition partition;
@@ -41,7 +41,7 @@ final class UniformAssignor implements Assignor {
             owner = reader;
         }
 
-        /** Gives the partition to the reader with the least, if that makes the shares more alike. */
+        /** Moves the partition to the subscriber with the fewest, if that improves the balance. */
         boolean balance() {
             Share smallest =
                     readers.stream().min(Comparator.comparing(Share::size)).orElseThrow();

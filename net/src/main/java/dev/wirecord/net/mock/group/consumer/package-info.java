@@ -1,4 +1,4 @@
-/** Groups by the new consumer protocol (KIP-848), in which the coordinator assigns the partitions. */
+/** Consumer protocol groups (KIP-848), in which the coordinator assigns the partitions. */
 @NullMarked
 package dev.wirecord.net.mock.group.consumer;
 

@@ -10,7 +10,7 @@ import dev.wirecord.net.mock.group.Groups;
 /** Gives a request access to the groups if it was sent to their coordinator. */
 record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats heartbeats) {
 
-    /** Whether a broker is the one to ask about a group: NONE, or the error that sends the client to the right one. */
+    /** Returns NONE if the broker is the group's coordinator, or else the error that redirects the client. */
     KafkaError check(Caller caller, String groupId) {
         return cluster.isCoordinator(caller.broker(), Coordination.GROUP, groupId)
                 ? KafkaError.NONE

@@ -16,12 +16,12 @@ import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.MemberView;
 
-/** Describes classic groups to administrators. */
+/** Handles DescribeGroups. */
 final class ClassicDescriptions implements Handlers {
 
     private static final int FIRST_WITH_UNKNOWN_GROUPS = 6;
 
-    /** What groups are that do not exist. */
+    /** The state reported for a group that does not exist. */
     private static final String DEAD = "Dead";
 
     private final Access access;

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the members of classic groups. */
+/** Handles the requests of classic group members. */
 final class ClassicProtocol implements Handlers {
 
     private static final int FIRST_WITH_MANY_LEAVING = 3;
@@ -71,7 +71,7 @@ final class ClassicProtocol implements Handlers {
         }
     }
 
-    /** Clients that can be told that there is no protocol expect it. */
+    /** Completes a response: in versions with a nullable protocol name, clients expect null if there is none. */
     private static JoinGroupResponse complete(JoinGroupResponse response, int version) {
         return response.protocolName().isEmpty() && version >= FIRST_WITHOUT_PROTOCOL
                 ? JoinGroupResponseBuilder.from(response).protocolName(null).build()
@@ -97,7 +97,7 @@ final class ClassicProtocol implements Handlers {
         return group.join(request, caller);
     }
 
-    /** A group without members, of which a client that has a member id cannot be one. */
+    /** Returns the classic group, or creates an empty one unless the client already has a member id. */
     private ClassicGroup open(Groups groups, Optional<Group> found, JoinGroupRequest request) {
         if (found.isPresent() && found.get() instanceof ClassicGroup classic) {
             return classic;

@@ -22,7 +22,7 @@ import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.Set;
 
-/** Describes consumer groups to administrators. */
+/** Handles ConsumerGroupDescribe. */
 final class ConsumerDescriptions implements Handlers {
 
     private static final byte CLASSIC_MEMBER = 0;

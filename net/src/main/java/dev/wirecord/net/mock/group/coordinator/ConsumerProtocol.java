@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Answers the members of consumer groups. */
+/** Handles ConsumerGroupHeartbeat. */
 final class ConsumerProtocol implements Handlers {
 
     private final Access access;

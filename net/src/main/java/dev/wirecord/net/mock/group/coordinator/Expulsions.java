@@ -14,14 +14,14 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * Lets expelled members wait until the others have all partitions. Clients join again at once, and without this nobody would
- * see how the others take over.
+ * Delays the rejoin of fenced members until the others own all partitions. Clients rejoin at once, so a test would
+ * otherwise never see the takeover.
  */
 final class Expulsions {
 
     private static final Duration PERIOD = Duration.ofMillis(20);
 
-    /** Less than the time after which clients give up. */
+    /** Below the clients' request timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private record Expelled(String groupId, Client client) {}
@@ -34,12 +34,12 @@ final class Expulsions {
         this.groups = groups;
     }
 
-    /** A client has just been expelled. */
+    /** Records that a client has just been fenced. */
     void add(String groupId, Client client) {
         ends.put(new Expelled(groupId, client), System.nanoTime() + LIMIT.toNanos());
     }
 
-    /** Lets a client join now, or when the others are ready. */
+    /** Runs a join now, or for a fenced client when the others have taken over. */
     <R> CompletionStage<R> join(String groupId, Caller caller, Supplier<? extends CompletionStage<R>> join) {
         Expelled client = new Expelled(groupId, Client.of(caller));
         if (isOver(client)) {
@@ -78,7 +78,7 @@ final class Expulsions {
         }
     }
 
-    /** Lets everybody in. */
+    /** Releases all delayed joins. */
     void clear() {
         ends.clear();
         List.copyOf(waiting.keySet()).forEach(this::letIn);

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Coordinates the groups of a cluster, by all protocols, and keeps their offsets. */
+/** Coordinates the groups of all protocols, and stores their offsets. */
 public final class GroupCoordinator implements Behaviour {
 
     /** The default heartbeat.interval.ms of kafka-clients and librdkafka. */
@@ -40,7 +40,7 @@ public final class GroupCoordinator implements Behaviour {
     private final ShareSessions shareSessions;
     private final List<Handlers> handlers;
 
-    /** Coordinates groups that read the topics of a cluster. */
+    /** Creates the coordinator for a cluster. */
     public GroupCoordinator(
             Cluster cluster,
             Topics topics,
@@ -79,12 +79,12 @@ public final class GroupCoordinator implements Behaviour {
         topics.onChange(this::forgetDeleted);
     }
 
-    /** The options of its groups. */
+    /** Returns the group configs. */
     public Configured configs() {
         return settings.configs();
     }
 
-    /** A group as it is now; empty when there is none of that name. */
+    /** Returns a snapshot of a group; empty if it does not exist. */
     public Optional<GroupSnapshot> find(String groupId) {
         return groups.find(groupId)
                 .map(group -> new GroupSnapshot(
@@ -93,7 +93,7 @@ public final class GroupCoordinator implements Behaviour {
                         groups.offsets(groupId).all()));
     }
 
-    /** What members of a share group have had of a topic, by partition; empty when there is no such group. */
+    /** Returns a share group's delivered records of a topic, by partition; empty if the group does not exist. */
     public Map<Integer, List<SharedRecord>> shared(String groupId, String topic) {
         return groups.find(groupId)
                 .filter(ShareGroup.class::isInstance)
@@ -103,11 +103,11 @@ public final class GroupCoordinator implements Behaviour {
     }
 
     /**
-     * Removes members of a group as if they had been silent for too long. They learn so from their next heartbeat, and can join
-     * again when the others have taken over their partitions.
+     * Fences members as if their sessions had timed out. They find out at their next heartbeat, and can rejoin when the
+     * others have taken over their partitions.
      *
      * @param name a member id, a group.instance.id or a client.id
-     * @return how many members had that name
+     * @return the number of members with that name
      */
     public int expel(String groupId, String name) {
         Optional<Group> group = groups.find(groupId);

@@ -17,7 +17,7 @@ import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
 
-/** Tells administrators which groups there are, and deletes them. */
+/** Handles ListGroups and DeleteGroups. */
 final class GroupListing implements Handlers {
 
     private final Access access;

@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** The options of Kafka 4.4's groups, with the defaults and limits that brokers have. Internal ones are left out. */
+/** The group configs of Kafka 4.4, with the brokers' defaults and limits. Internal configs are omitted. */
 public final class GroupOptions {
 
     static final String OFFSET_RESET = "share.auto.offset.reset";
@@ -23,7 +23,7 @@ public final class GroupOptions {
     private static final String BY_DURATION = "by_duration:";
     private static final String RACK_TAGS = "streams.rack.aware.assignment.tags";
 
-    /** All of them. */
+    /** All group config definitions. */
     public static final Options ALL = new Options(List.of(
             bounded("consumer.session.timeout.ms", "45000"),
             bounded("consumer.heartbeat.interval.ms", "5000"),
@@ -60,15 +60,15 @@ public final class GroupOptions {
         return inherited(name, value, 1, Integer.MAX_VALUE);
     }
 
-    /** A number for which brokers have a default with the same name, but for the word in front. */
+    /** Defines a numeric config whose broker default has the same name with a prefix. */
     private static Option inherited(String name, String value, double smallest, double largest) {
         return number(name, "group." + name, OptionType.INT, value, smallest).atMost(largest);
     }
 
     /**
-     * Checks what is not only a word or a number.
+     * Validates the constraints that go beyond type and range.
      *
-     * @throws Refusal when something cannot have its value
+     * @throws Refusal if a value is invalid
      */
     static void check(Map<String, String> values, StaticConfig brokers) {
         brokers.checkGroup(values).ifPresent(problem -> {
@@ -84,7 +84,7 @@ public final class GroupOptions {
         }
     }
 
-    /** How old the records may be that a share group finds when it begins. */
+    /** Returns the maximum age of the existing records that a new share group reads. */
     static Duration backlog(String reset) {
         try {
             Duration backlog = switch (reset) {
@@ -96,7 +96,7 @@ public final class GroupOptions {
                 return backlog;
             }
         } catch (DateTimeParseException e) {
-            // Refused below, as a negative one is.
+            // Rejected below, like a negative duration.
         }
         throw new Refusal(
                 KafkaError.INVALID_CONFIG,

@@ -10,7 +10,7 @@ import dev.wirecord.net.mock.group.share.ShareSettings;
 import java.time.Duration;
 import java.util.Map;
 
-/** What the options of groups mean for their members. Changes hold from the next heartbeat or record on. */
+/** Derives the settings of a group from its configs. Changes apply from the next heartbeat or record. */
 final class GroupSettings {
 
     private final StaticConfig brokers;
@@ -33,12 +33,12 @@ final class GroupSettings {
                 brokers.millis("group.max.session.timeout.ms"));
     }
 
-    /** The options as administrators see them. */
+    /** Returns the stored group configs. */
     StoredConfigs configs() {
         return configs;
     }
 
-    /** What the members of a consumer group are told. */
+    /** Returns the settings of a consumer group. */
     ConsumerSettings consumer(String groupId) {
         return members("consumer", configs.values(groupId));
     }
@@ -49,7 +49,7 @@ final class GroupSettings {
                 Duration.ofMillis(brokers.groupValue(values, protocol + ".session.timeout.ms")));
     }
 
-    /** What holds for the members of a share group and their records. */
+    /** Returns the settings of a share group. */
     ShareSettings share(String groupId) {
         Map<String, String> values = configs.values(groupId);
         return new ShareSettings(

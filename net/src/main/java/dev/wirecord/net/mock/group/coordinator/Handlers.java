@@ -2,9 +2,9 @@ package dev.wirecord.net.mock.group.coordinator;
 
 import dev.wirecord.net.mock.Apis;
 
-/** Answers some of the requests about groups. */
+/** Handles some of the group APIs. */
 interface Handlers {
 
-    /** Says which ones, and how. */
+    /** Registers its request handlers. */
     void serve(Apis apis);
 }

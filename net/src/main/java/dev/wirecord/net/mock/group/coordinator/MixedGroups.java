@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Lets groups change their protocol one member at a time (KIP-848). As long as one member speaks the new protocol, the coordinator
- * assigns partitions, and those that speak the classic one join to hear of them.
+ * Migrates groups between protocols one member at a time (KIP-848). While any member uses the consumer protocol, the
+ * coordinator assigns the partitions, and classic members rejoin to get their assignments.
  */
 final class MixedGroups {
 
@@ -43,13 +43,13 @@ final class MixedGroups {
         this.settings = settings;
     }
 
-    /** Puts a group of the new protocol in the place of another one, whose members it takes over. */
+    /** Replaces a classic group with a consumer group that takes over its members. */
     ConsumerGroup upgrade(Groups groups, String groupId, ClassicGroup former, ConsumerGroup group) {
         group.adopt(former.generation(), former.release());
         return open(groups, groupId, group);
     }
 
-    /** Adds a group of the new protocol, which goes back to the classic one with the last member that speaks the new one. */
+    /** Adds a consumer group, which is downgraded to a classic group when its last consumer protocol member leaves. */
     ConsumerGroup open(Groups groups, String groupId, ConsumerGroup group) {
         group.onlyClassic(() -> {
             ClassicGroup successor = new ClassicGroup(groups, settings);
@@ -59,7 +59,7 @@ final class MixedGroups {
         return groups.put(groupId, group);
     }
 
-    /** Takes a member in, or back, without waiting for others. */
+    /** Joins or rejoins a classic member, without waiting for the others. */
     JoinGroupResponse join(ConsumerGroup group, JoinGroupRequest request, Caller caller) {
         ConsumerProtocolSubscription wishes = request.protocols().stream()
                 .filter(protocol -> ConsumerMetadata.isUsed(request.protocolType()))
@@ -99,7 +99,7 @@ final class MixedGroups {
                 .build();
     }
 
-    /** What a member would say by the new protocol. */
+    /** Translates a classic member's join into a ConsumerGroupHeartbeat request. */
     private ConsumerGroupHeartbeatRequestBuilder translate(
             ClassicClient client, ConsumerProtocolSubscription wishes, ConsumerGroup group) {
         return new ConsumerGroupHeartbeatRequestBuilder()
@@ -119,7 +119,7 @@ final class MixedGroups {
                         .toList());
     }
 
-    /** Tells a member which partitions it has. */
+    /** Returns a classic member's assignment. */
     SyncGroupResponse sync(ConsumerGroup group, SyncGroupRequest request) {
         Identity client = new Identity(request.memberId(), request.groupInstanceId(), request.generationId());
         if (group.isBehind(client)) {
@@ -136,7 +136,7 @@ final class MixedGroups {
                 .build();
     }
 
-    /** Hears that a member is alive, and lets it join again when there is news for it. */
+    /** Handles a classic member's heartbeat, and makes it rejoin if its assignment has changed. */
     void heartbeat(ConsumerGroup group, HeartbeatRequest request) {
         if (group.hasNews(new Identity(request.memberId(), request.groupInstanceId(), request.generationId()))) {
             throw rebalance();

@@ -7,7 +7,7 @@ import dev.wirecord.kafka.OffsetCommitResponseBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 
-/** Takes the offsets that clients commit. */
+/** Handles OffsetCommit. */
 final class OffsetCommits implements Handlers {
 
     private static final int FIRST_WITH_TOPIC_IDS = 10;

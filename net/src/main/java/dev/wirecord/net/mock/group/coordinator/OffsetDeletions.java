@@ -17,7 +17,7 @@ import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.topic.Topics;
 
-/** Forgets offsets of topics that a group no longer reads. */
+/** Handles OffsetDelete, for topics that a group no longer subscribes to. */
 final class OffsetDeletions implements Handlers {
 
     private final Access access;

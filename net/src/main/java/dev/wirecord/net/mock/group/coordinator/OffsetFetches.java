@@ -35,16 +35,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells clients which offsets groups have committed. */
+/** Handles OffsetFetch. */
 final class OffsetFetches implements Handlers {
 
     private static final int FIRST_WITH_GROUPS = 8;
     private static final int FIRST_WITH_TOPIC_IDS = 10;
 
-    /** What clients are told of partitions that have no offset. */
+    /** The result for a partition without a committed offset. */
     private static final CommittedOffset NONE = new CommittedOffset(-1, -1, "");
 
-    /** How the offsets of one group are read. */
+    /** The parameters for reading the offsets of one group. */
     private record Reading(GroupOffsets offsets, boolean isById, boolean requiresStable) {}
 
     private final Access access;
@@ -79,7 +79,7 @@ final class OffsetFetches implements Handlers {
                 .build();
     }
 
-    /** What versions with one group ask for, as later ones do. */
+    /** Converts the topics of a single-group request to the form of later versions. */
     private static List<OffsetFetchRequestTopics> later(List<OffsetFetchRequestTopic> asked) {
         return asked.stream()
                 .map(topic -> new OffsetFetchRequest_OffsetFetchRequestTopicsBuilder()
@@ -89,7 +89,7 @@ final class OffsetFetches implements Handlers {
                 .toList();
     }
 
-    /** What versions with one group answer. */
+    /** Converts a topic's result to the form of the single-group versions. */
     private static OffsetFetchResponseTopic earlier(OffsetFetchResponseTopics found) {
         return new OffsetFetchResponse_OffsetFetchResponseTopicBuilder()
                 .name(found.name())

@@ -20,19 +20,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Checks offsets that clients commit, in a transaction or without, and keeps them. */
+/** Validates and stores offset commits, transactional or not. */
 final class OffsetStore {
 
-    /** What brokers have as offset.metadata.max.bytes. */
+    /** The brokers' default of offset.metadata.max.bytes. */
     private static final int LONGEST_METADATA = 4096;
 
     /**
-     * How a request is understood.
+     * The version-dependent semantics of a commit request.
      *
-     * @param version its version
-     * @param isTransactional whether the offsets wait for the end of a transaction
-     * @param hasTopicIds whether it names topics by their ids
-     * @param unknownGroup what members of a group that does not exist are told
+     * @param version the API version
+     * @param isTransactional whether the offsets are pending until a transaction ends
+     * @param hasTopicIds whether topics are identified by id
+     * @param unknownGroup the error for members of a group that does not exist
      */
     record Terms(int version, boolean isTransactional, boolean hasTopicIds, KafkaError unknownGroup) {}
 
@@ -92,7 +92,7 @@ final class OffsetStore {
         }
     }
 
-    /** Clients without a group commit to one that they do not join. */
+    /** Finds the group. Clients with manual assignment commit to a group that they do not join. */
     private Group find(Groups groups, String groupId, Identity client, Terms terms) {
         return groups.find(groupId).orElseGet(() -> {
             if (client.epoch() >= 0) {

@@ -5,7 +5,7 @@ import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The topics of the cluster, as far as groups need to know them. */
+/** Supplies the topic metadata that groups need. */
 record ReadableTopics(Topics topics) implements Supplier<List<ReadableTopic>> {
 
     @Override

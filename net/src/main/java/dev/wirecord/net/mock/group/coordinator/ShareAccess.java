@@ -12,7 +12,7 @@ import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 import java.util.Optional;
 
-/** What requests to read and to acknowledge records of share groups have in common. */
+/** The logic shared by ShareFetch and ShareAcknowledge. */
 record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings, Topics topics) {
 
     Optional<ShareGroup> lookUp(String groupId) {
@@ -25,7 +25,7 @@ record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings
                         new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "share group \"" + groupId + "\" does not exist"));
     }
 
-    /** A new group without members. */
+    /** Creates an empty share group. */
     ShareGroup create(String groupId) {
         return groups.put(groupId, new ShareGroup(groups, () -> settings.share(groupId), new ReadableTopics(topics)));
     }

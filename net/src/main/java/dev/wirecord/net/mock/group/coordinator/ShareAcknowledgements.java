@@ -18,7 +18,7 @@ import dev.wirecord.net.mock.group.share.ShareSessions;
 import java.util.List;
 import java.util.UUID;
 
-/** Hears what members of share groups have done with their records. */
+/** Handles ShareAcknowledge. */
 final class ShareAcknowledgements implements Handlers {
 
     private final ShareAccess shares;

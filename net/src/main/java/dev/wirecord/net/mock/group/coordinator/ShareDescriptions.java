@@ -23,7 +23,7 @@ import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 import java.util.Set;
 
-/** Describes share groups to administrators. */
+/** Handles ShareGroupDescribe. */
 final class ShareDescriptions implements Handlers {
 
     private static final String ASSIGNOR = "simple";

@@ -30,13 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
-/** Gives records to the members of share groups. */
+/** Handles ShareFetch. */
 final class ShareFetches implements Handlers {
 
-    /** How often a request that waits looks for records, as these may also come from other members. */
+    /** The polling interval of a waiting request, because other members can also release records. */
     private static final Duration PERIOD = Duration.ofMillis(20);
 
-    /** A request whose answer may have to wait. */
+    /** A request whose response may be delayed. */
     private record Pending(
             ShareFetchRequest request,
             ShareSession session,
@@ -66,7 +66,7 @@ final class ShareFetches implements Handlers {
         try {
             session = session(request, caller);
         } catch (Refusal e) {
-            // Clients begin another session, but give up when they find the error in their partitions.
+            // Clients open a new session after a top-level error, but give up if the error is in their partitions.
             return CompletableFuture.completedFuture(new ShareFetchResponseBuilder()
                     .errorCode(e.error().code())
                     .errorMessage(e.getMessage())

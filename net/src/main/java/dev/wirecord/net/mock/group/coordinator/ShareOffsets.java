@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Tells administrators how far share groups have come, and moves groups without members to other offsets. */
+/** Describes share group offsets, and alters or deletes those of empty groups. */
 final class ShareOffsets implements Handlers {
 
     private final Access access;

@@ -12,7 +12,7 @@ import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.share.ShareGroup;
 import java.util.Optional;
 
-/** Answers the members of share groups. */
+/** Handles ShareGroupHeartbeat. */
 final class ShareProtocol implements Handlers {
 
     private final Access access;

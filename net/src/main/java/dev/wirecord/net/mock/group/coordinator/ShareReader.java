@@ -26,7 +26,7 @@ import java.util.Optional;
 /** Acquires records from the partitions of a share session. */
 final class ShareReader {
 
-    /** The mode in which a member gets no more records than it asks for, even if they are in one batch (KIP-1206). */
+    /** The mode in which a member gets no more records than it requests, even if they are in one batch (KIP-1206). */
     private static final int RECORD_LIMIT = 1;
 
     private final Topics topics;
@@ -83,7 +83,7 @@ final class ShareReader {
                 .records(Records.EMPTY);
     }
 
-    /** Gives the member whole batches, and says which of their records it may have. */
+    /** Returns whole batches to the member, with the ranges of records that it has acquired. */
     private int acquire(
             ShareFetchRequest request,
             ShareGroup group,

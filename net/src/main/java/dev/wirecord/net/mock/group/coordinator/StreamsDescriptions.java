@@ -8,7 +8,7 @@ import dev.wirecord.kafka.StreamsGroupDescribeResponse_DescribedGroupBuilder;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.Caller;
 
-/** Tells administrators that there are no groups of Kafka Streams' own protocol (KIP-1071), as nobody can join one. */
+/** Reports that no streams group (KIP-1071) exists, because the mock does not support joining one. */
 final class StreamsDescriptions implements Handlers {
 
     @Override

@@ -22,7 +22,7 @@ import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
 
-/** Takes the offsets that producers commit in their transactions. */
+/** Handles TxnOffsetCommit. */
 final class TransactionalCommits implements Handlers {
 
     private static final int FIRST_WITH_TOPIC_IDS = 6;
@@ -80,7 +80,7 @@ final class TransactionalCommits implements Handlers {
                 .build();
     }
 
-    /** The same offsets, as if they were committed without a transaction. */
+    /** Converts the request to a non-transactional commit of the same offsets. */
     private static OffsetCommitRequest plain(TxnOffsetCommitRequest request) {
         return new OffsetCommitRequestBuilder()
                 .groupId(request.groupId())

@@ -1,4 +1,4 @@
-/** Answers what clients ask about groups and their offsets. */
+/** The group and offset APIs. */
 @NullMarked
 package dev.wirecord.net.mock.group.coordinator;
 

@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.group.share;
 
 /**
- * Neighbouring records that a member has got.
+ * A contiguous range of records that a member has acquired.
  *
- * @param first the offset of the first one
- * @param last the offset of the last one
- * @param deliveries how often members have got them, this time included
+ * @param first the first offset
+ * @param last the last offset
+ * @param deliveries the delivery count, including this delivery
  */
 public record Acquired(long first, long last, int deliveries) {}

@@ -1,13 +1,13 @@
 package dev.wirecord.net.mock.group.share;
 
-/** What has become of a record that members of a share group have had. */
+/** The delivery state of a record in a share group. */
 public enum DeliveryState {
-    /** A member has it. */
+    /** A member holds the acquisition lock. */
     ACQUIRED,
-    /** A member has given it back, and another one may get it. */
+    /** The record was released, and can be delivered again. */
     RELEASED,
-    /** A member is done with it. */
+    /** A member acknowledged the record as processed. */
     ACCEPTED,
-    /** A member did not want it, or too many have given it back. */
+    /** A member rejected the record, or it reached the delivery count limit. */
     REJECTED
 }

@@ -34,13 +34,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A group whose members may read the same partitions. */
+/** A share group, whose members may consume the same partitions. */
 public final class ShareGroup implements Group {
 
     private static final int JOINING = 0;
     private static final int LEAVING = -1;
 
-    /** A member, with the topics and partitions that it reads. */
+    /** A member with its subscription and assignment. */
     private static final class Member {
 
         private final String id;
@@ -65,13 +65,13 @@ public final class ShareGroup implements Group {
     private final Map<TopicIdPartition, SharePartition> partitions = new HashMap<>();
     private Set<ReadableTopic> subscribed = Set.of();
 
-    /** Brokers begin with the same number. */
+    /** The initial value is the same as on brokers. */
     private int epoch = 1;
 
     /**
-     * An empty group.
+     * Creates an empty group.
      *
-     * @param topics the topics that there are at the moment
+     * @param topics supplies the current topics
      */
     public ShareGroup(
             Timer timer, Supplier<ShareSettings> settings, Supplier<? extends Collection<ReadableTopic>> topics) {
@@ -81,9 +81,9 @@ public final class ShareGroup implements Group {
     }
 
     /**
-     * Hears from a member, or from one that joins or leaves.
+     * Handles a heartbeat, including those that join or leave.
      *
-     * @throws Refusal when it has to join anew
+     * @throws Refusal if the member must rejoin
      */
     public ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, Caller caller) {
         if (request.memberEpoch() == LEAVING) {
@@ -143,7 +143,7 @@ public final class ShareGroup implements Group {
         }
     }
 
-    /** Gives each partition to somebody, and a partition to each member, whichever there are more of. */
+    /** Assigns partitions so that every partition has a member and every member has a partition. */
     private void assign() {
         members.values().forEach(member -> member.partitions = new TreeSet<>());
         for (ReadableTopic topic : subscribed) {
@@ -173,20 +173,20 @@ public final class ShareGroup implements Group {
     }
 
     /**
-     * The records of a partition, which the group begins to read now if it has not done so before.
+     * Returns a share-partition, and initializes it on first use.
      *
-     * @param begin where it begins
+     * @param begin supplies its start offset
      */
     public SharePartition partition(TopicIdPartition partition, LongSupplier begin) {
         return partitions.computeIfAbsent(partition, any -> new SharePartition(timer, settings, begin.getAsLong()));
     }
 
-    /** The records of a partition that it has begun to read. */
+    /** Returns a share-partition if it has been initialized. */
     public Optional<SharePartition> find(TopicIdPartition partition) {
         return Optional.ofNullable(partitions.get(partition));
     }
 
-    /** What its members have had of a topic, by partition. */
+    /** Returns the delivered records of a topic, by partition. */
     public Map<Integer, List<SharedRecord>> records(UUID topicId) {
         Map<Integer, List<SharedRecord>> records = new TreeMap<>();
         partitions.forEach((id, partition) -> {
@@ -197,23 +197,23 @@ public final class ShareGroup implements Group {
         return records;
     }
 
-    /** Lets it read a partition from another offset on, with all that it has had before. */
+    /** Resets a share-partition to another start offset, which makes earlier deliveries available again. */
     public void move(TopicIdPartition partition, long start) {
         close(partition);
         partitions.put(partition, new SharePartition(timer, settings, start));
     }
 
-    /** Moves the start offset of every partition that it has begun to read. */
+    /** Moves the start offset of every initialized share-partition. */
     public void move(ToLongFunction<TopicIdPartition> start) {
         List.copyOf(partitions.keySet()).forEach(partition -> move(partition, start.applyAsLong(partition)));
     }
 
-    /** Forgets what it has read of a topic. */
+    /** Deletes the share-partitions of a topic. */
     public void forget(UUID topicId) {
         retainTopics(id -> !id.equals(topicId));
     }
 
-    /** Forgets the partitions of all topics whose id does not match. */
+    /** Deletes the share-partitions of all topics whose id does not match. */
     public void retainTopics(Predicate<UUID> keeps) {
         List.copyOf(partitions.keySet()).stream()
                 .filter(partition -> !keeps.test(partition.topicId()))
@@ -225,17 +225,17 @@ public final class ShareGroup implements Group {
         partitions.remove(partition);
     }
 
-    /** What holds for it at the moment. */
+    /** Returns the group's current settings. */
     public ShareSettings settings() {
         return settings.get();
     }
 
-    /** How often partitions had to be assigned anew. */
+    /** Returns the group epoch. */
     public int epoch() {
         return epoch;
     }
 
-    /** Its members, by their ids. */
+    /** Returns the members, ordered by id. */
     public List<ShareMemberView> members() {
         return members.values().stream()
                 .map(member -> new ShareMemberView(

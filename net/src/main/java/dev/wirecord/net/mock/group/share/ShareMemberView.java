@@ -7,14 +7,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a share group, as administrators see it.
+ * The description of a share group member.
  *
  * @param id its member id
- * @param rackId where it is; null when it did not say
- * @param epoch the group's epoch when it was last heard of
- * @param client who it is
- * @param topics the topics that it reads
- * @param partitions the partitions that it reads
+ * @param rackId its rack id, or null
+ * @param epoch the group epoch at its last heartbeat
+ * @param client its client
+ * @param topics its subscribed topics
+ * @param partitions its assigned partitions
  */
 public record ShareMemberView(
         String id,

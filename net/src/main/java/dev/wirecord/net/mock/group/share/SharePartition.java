@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Which records of a partition members of a share group have, and which are done. */
+/** The delivery state of one partition's records in a share group. */
 public final class SharePartition {
 
-    /** An offset that some member has had. Nobody has it now when there is no owner. */
+    /** The state of an offset that has been delivered. It has no owner unless it is acquired. */
     private static final class Delivery {
 
         private final Alarm lock;
@@ -44,16 +44,16 @@ public final class SharePartition {
     private final Supplier<ShareSettings> settings;
     private final NavigableMap<Long, Delivery> deliveries = new TreeMap<>();
 
-    /** What was done before the first record that is left, for tests to look at. */
+    /** The completed records before the start offset, kept for tests to inspect. */
     private final NavigableMap<Long, SharedRecord> done = new TreeMap<>();
 
     private long start;
     private int leaderEpoch;
 
     /**
-     * Begins at an offset.
+     * Creates a share-partition.
      *
-     * @param start the first record that members get
+     * @param start the offset of the first record to deliver
      */
     public SharePartition(Timer timer, Supplier<ShareSettings> settings, long start) {
         this.timer = timer;
@@ -61,7 +61,7 @@ public final class SharePartition {
         this.start = start;
     }
 
-    /** The offset of the first record that a member may have, which may not have been written yet. */
+    /** Returns the first offset that can be acquired, which may not have been written yet. */
     public long next() {
         long next = start;
         while (deliveries.containsKey(next) && !isFree(next)) {
@@ -76,9 +76,9 @@ public final class SharePartition {
     }
 
     /**
-     * Gives a member the records between two offsets, both included, as far as they are free.
+     * Acquires the available records between two offsets, both inclusive.
      *
-     * @param atMost how many it may get
+     * @param atMost the maximum number of records
      */
     public List<Acquired> acquire(String memberId, long first, long last, int atMost) {
         List<Acquired> acquired = new ArrayList<>();
@@ -119,12 +119,12 @@ public final class SharePartition {
         delivery.end(isLast ? DeliveryState.REJECTED : DeliveryState.RELEASED);
     }
 
-    /** Forgets what became of records that the topic no longer has. */
+    /** Drops the state of records before the log start offset. */
     public void forget(long logStart) {
         done.headMap(logStart).clear();
     }
 
-    /** Passes over offsets whose records no member is to get. */
+    /** Skips offsets whose records must not be delivered. */
     public void skip(long first, long last) {
         for (long offset = Math.max(first, start); offset <= last; offset++) {
             if (isFree(offset)) {
@@ -182,7 +182,9 @@ public final class SharePartition {
         }
     }
 
-    /** Takes back all acquired records if the leader has changed. Kafka persists neither their locks nor these deliveries. */
+    /**
+     * Releases all acquired records if the leader has changed. Kafka persists neither their locks nor these deliveries.
+     */
     public void updateLeaderEpoch(int epoch) {
         if (epoch == leaderEpoch) {
             return;
@@ -196,7 +198,7 @@ public final class SharePartition {
         }
     }
 
-    /** Takes all records back from a member. */
+    /** Releases all records of a member. */
     public void release(String memberId) {
         for (Delivery delivery : deliveries.values()) {
             if (memberId.equals(delivery.owner)) {
@@ -206,19 +208,19 @@ public final class SharePartition {
         advance();
     }
 
-    /** The first offset that is not done. */
+    /** Returns the start offset: the first that is not completed. */
     public long start() {
         return start;
     }
 
-    /** How many offsets before the end are not done. */
+    /** Returns the number of offsets before the end that are not completed. */
     public long left(long end) {
         return end
                 - start
                 - deliveries.values().stream().filter(Delivery::isDone).count();
     }
 
-    /** All records that members have had, by their offsets. */
+    /** Returns all delivered records, ordered by offset. */
     public List<SharedRecord> records() {
         NavigableMap<Long, SharedRecord> records = new TreeMap<>(done);
         deliveries.forEach((offset, delivery) -> add(records, offset, delivery));
@@ -231,7 +233,7 @@ public final class SharePartition {
         }
     }
 
-    /** Forgets what is done at the beginning. */
+    /** Advances the start offset past the completed records. */
     private void advance() {
         while (!deliveries.isEmpty() && deliveries.firstEntry().getValue().isDone()) {
             Map.Entry<Long, Delivery> first = deliveries.pollFirstEntry();
@@ -240,7 +242,7 @@ public final class SharePartition {
         }
     }
 
-    /** Ends all waiting. */
+    /** Cancels the lock timers. */
     void close() {
         deliveries.values().forEach(delivery -> delivery.lock.clear());
     }

@@ -107,12 +107,12 @@ public final class ShareSessions {
         opened.forEach(this::close);
     }
 
-    /** Forgets the sessions of a broker that has been stopped. The next leaders take their records back. */
+    /** Removes the sessions of a stopped broker. The next leaders release their records. */
     public void stopped(int broker) {
         sessions.keySet().removeIf(owner -> owner.broker() == broker);
     }
 
-    /** Forgets all sessions. */
+    /** Removes all sessions. */
     public void clear() {
         sessions.clear();
     }

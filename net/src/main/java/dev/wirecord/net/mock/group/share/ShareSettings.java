@@ -5,15 +5,15 @@ import dev.wirecord.net.mock.log.PartitionLog;
 import java.time.Duration;
 
 /**
- * What holds for a share group.
+ * The settings of a share group.
  *
- * @param members what its members are told about heartbeats
- * @param recordLock how long a member may keep a record
- * @param mostDeliveries how often a record is tried
- * @param mostLocks how many records of a partition members may have
- * @param backlog how old the records may be that are there before the group
- * @param readsCommitted whether records of transactions wait until these are committed
- * @param canRenew whether members may keep a record for longer
+ * @param members the heartbeat interval and session timeout
+ * @param recordLock the duration of an acquisition lock
+ * @param mostDeliveries the delivery count limit
+ * @param mostLocks the maximum number of record locks per partition
+ * @param backlog the maximum age of the existing records that a new group reads
+ * @param readsCommitted whether the isolation level is read_committed
+ * @param canRenew whether members may renew acquisition locks
  */
 public record ShareSettings(
         ConsumerSettings members,
@@ -25,9 +25,9 @@ public record ShareSettings(
         boolean canRenew) {
 
     /**
-     * The offset from which a group reads a partition.
+     * Returns the initial start offset of a share-partition.
      *
-     * @param now the time, in milliseconds since 1970
+     * @param now the current time in epoch milliseconds
      */
     public long begin(PartitionLog log, long now) {
         if (backlog.isZero()) {

@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.group.share;
 
 /**
- * A record that members of a share group have had.
+ * A record that has been delivered to a share group.
  *
  * @param offset its offset
- * @param deliveries how often members have got it
- * @param state what has become of it
+ * @param deliveries its delivery count
+ * @param state its delivery state
  */
 public record SharedRecord(long offset, int deliveries, DeliveryState state) {}
