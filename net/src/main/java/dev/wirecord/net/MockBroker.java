@@ -4,8 +4,8 @@ import dev.wirecord.net.internal.cluster.BrokerPorts;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.internal.transport.Transport;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
@@ -21,20 +21,20 @@ import dev.wirecord.net.mock.config.ClientMetrics;
 import dev.wirecord.net.mock.config.Configs;
 import dev.wirecord.net.mock.config.Loggers;
 import dev.wirecord.net.mock.config.StaticConfig;
-import dev.wirecord.net.mock.data.Fetching;
+import dev.wirecord.net.mock.data.FetchHandler;
 import dev.wirecord.net.mock.data.OffsetLookup;
-import dev.wirecord.net.mock.data.Producing;
+import dev.wirecord.net.mock.data.ProduceHandler;
+import dev.wirecord.net.mock.group.coordinator.GroupConfigDefinitions;
 import dev.wirecord.net.mock.group.coordinator.GroupCoordinator;
-import dev.wirecord.net.mock.group.coordinator.GroupOptions;
 import dev.wirecord.net.mock.log.Storage;
 import dev.wirecord.net.mock.topic.Elections;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
 import dev.wirecord.net.mock.topic.Reassignments;
 import dev.wirecord.net.mock.topic.TopicAdmin;
+import dev.wirecord.net.mock.topic.TopicConfigDefinitions;
 import dev.wirecord.net.mock.topic.TopicConfigs;
 import dev.wirecord.net.mock.topic.TopicMetadata;
-import dev.wirecord.net.mock.topic.TopicOptions;
 import dev.wirecord.net.mock.topic.TopicPages;
 import dev.wirecord.net.mock.topic.Topics;
 import dev.wirecord.net.mock.transaction.TransactionCoordinator;
@@ -72,7 +72,7 @@ public final class MockBroker implements ScriptedBroker {
     private final Cluster cluster = new Cluster();
     private final Topics topics;
     private final Placement placement;
-    private final List<Behaviour> behaviours;
+    private final List<ApiHandler> behaviours;
     private final GroupCoordinator groups;
     private final Rules rules;
     private final BrokerPorts ports;
@@ -101,8 +101,8 @@ public final class MockBroker implements ScriptedBroker {
                                 cluster,
                                 options.protocol(),
                                 config.values(),
-                                TopicOptions.ALL,
-                                GroupOptions.ALL,
+                                TopicConfigDefinitions.ALL,
+                                GroupConfigDefinitions.ALL,
                                 topics::inherit),
                         new Loggers(cluster),
                         ClientMetrics.configs(),
@@ -117,8 +117,8 @@ public final class MockBroker implements ScriptedBroker {
                 new TransactionCoordinator(cluster, topics, transactions, config),
                 new TransactionListing(cluster, clock, transactions),
                 new TransactionMarkers(topics, clock),
-                new Producing(cluster, topics, clock, transactions),
-                new Fetching(cluster, topics, clock),
+                new ProduceHandler(cluster, topics, clock, transactions),
+                new FetchHandler(cluster, topics, clock),
                 new OffsetLookup(topics));
         clock.onAdvance(() -> topics.retain(clock.millis()));
         Apis apis = new Apis(lock);
@@ -295,7 +295,7 @@ public final class MockBroker implements ScriptedBroker {
     public void reset() {
         rules.reset();
         lock.run(() -> {
-            behaviours.forEach(Behaviour::reset);
+            behaviours.forEach(ApiHandler::reset);
             clock.reset();
             cluster.brokers().forEach(this::startBroker);
         });

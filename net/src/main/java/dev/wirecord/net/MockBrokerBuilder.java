@@ -12,7 +12,7 @@ import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
-import dev.wirecord.net.mock.topic.TopicOptions;
+import dev.wirecord.net.mock.topic.TopicConfigDefinitions;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,7 +109,7 @@ public final class MockBrokerBuilder {
                 "default.replication.factor",
                 String.valueOf(Placement.usualReplicas(brokers)),
                 "log.dirs",
-                PartitionListing.FOLDER,
+                PartitionListing.LOG_DIR,
                 "num.partitions",
                 String.valueOf(partitions),
                 "sasl.enabled.mechanisms",
@@ -177,7 +177,9 @@ public final class MockBrokerBuilder {
      */
     public MockBrokerBuilder config(String name, String value) {
         String parsed = StaticConfig.parse(
-                Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value"), TopicOptions.ALL);
+                Objects.requireNonNull(name, "name"),
+                Objects.requireNonNull(value, "value"),
+                TopicConfigDefinitions.ALL);
         switch (name) {
             case "num.partitions" -> partitions = Integer.parseInt(parsed);
             case "auto.create.topics.enable" -> createsOnDemand = Boolean.parseBoolean(parsed);

@@ -1,9 +1,9 @@
 package dev.wirecord.net;
 
 import dev.wirecord.net.internal.transport.Deadline;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.ClusterLock;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.coordinator.GroupCoordinator;
@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  */
 public final class MockGroup {
 
-    private static final Caller TEST = new Caller(-1, 0, "", "");
+    private static final MockRequestContext TEST = new MockRequestContext(-1, 0, "", "");
 
     /** Allows for a heartbeat that is late on a busy machine. */
     private static final Duration HEARTBEAT_MARGIN = Duration.ofSeconds(2);
@@ -57,7 +57,7 @@ public final class MockGroup {
         Map<String, String> configs = new LinkedHashMap<>(options);
         try {
             lock.run(() -> coordinator.configs().configure(id, configs, false, TEST));
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         return this;

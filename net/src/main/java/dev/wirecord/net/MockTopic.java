@@ -2,9 +2,9 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.ClusterLock;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.log.CommittedRecords;
 import dev.wirecord.net.mock.log.Slice;
 import dev.wirecord.net.mock.topic.KeyPartitioner;
@@ -201,7 +201,7 @@ public final class MockTopic {
     private static void accept(Runnable change) {
         try {
             change.run();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }

@@ -12,7 +12,8 @@ import java.util.function.BiFunction;
 /** The request handlers, by request type. All are registered before the first request arrives. */
 public final class Apis {
 
-    private final Map<Class<?>, BiFunction<Object, Caller, CompletionStage<Object>>> handlers = new HashMap<>();
+    private final Map<Class<?>, BiFunction<Object, MockRequestContext, CompletionStage<Object>>> handlers =
+            new HashMap<>();
 
     private final ClusterLock lock;
 
@@ -22,17 +23,20 @@ public final class Apis {
     }
 
     /** Registers a synchronous handler for a request type. */
-    public <Q extends KafkaRequest<R>, R> Apis answer(
-            Class<Q> request, BiFunction<? super Q, Caller, ? extends R> handler) {
-        return answerLater(request, (asked, caller) -> CompletableFuture.completedFuture(handler.apply(asked, caller)));
+    public <Q extends KafkaRequest<R>, R> Apis register(
+            Class<Q> request, BiFunction<? super Q, MockRequestContext, ? extends R> handler) {
+        return registerAsync(
+                request, (requested, context) -> CompletableFuture.completedFuture(handler.apply(requested, context)));
     }
 
     /** Registers an asynchronous handler for a request type. No thread blocks while the response is pending. */
-    public <Q extends KafkaRequest<R>, R> Apis answerLater(
-            Class<Q> request, BiFunction<? super Q, Caller, ? extends CompletionStage<? extends R>> handler) {
-        BiFunction<Object, Caller, CompletionStage<Object>> former = handlers.put(
+    public <Q extends KafkaRequest<R>, R> Apis registerAsync(
+            Class<Q> request,
+            BiFunction<? super Q, MockRequestContext, ? extends CompletionStage<? extends R>> handler) {
+        BiFunction<Object, MockRequestContext, CompletionStage<Object>> former = handlers.put(
                 request,
-                (asked, caller) -> handler.apply(request.cast(asked), caller).thenApply(response -> response));
+                (requested, context) ->
+                        handler.apply(request.cast(requested), context).thenApply(response -> response));
         if (former != null) {
             throw new IllegalStateException("A handler for " + request.getSimpleName() + " is already registered.");
         }
@@ -49,9 +53,9 @@ public final class Apis {
      *
      * @return the response, or empty if the request has no handler
      */
-    public Optional<CompletionStage<Object>> handle(Object request, Caller caller) {
+    public Optional<CompletionStage<Object>> handle(Object request, MockRequestContext context) {
         return Optional.ofNullable(handlers.get(request.getClass()))
-                .map(handler -> lock.call(() -> detach(handler.apply(request, caller))));
+                .map(handler -> lock.call(() -> detach(handler.apply(request, context))));
     }
 
     /** Moves the completion of a delayed response out of the lock, because its callbacks run rules and write to sockets. */

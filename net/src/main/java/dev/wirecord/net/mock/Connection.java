@@ -9,7 +9,7 @@ package dev.wirecord.net.mock;
 public record Connection(int broker, String address) {
 
     /** Returns the connection on which a request arrived. */
-    public static Connection of(Caller caller) {
-        return new Connection(caller.broker(), caller.address());
+    public static Connection of(MockRequestContext context) {
+        return new Connection(context.broker(), context.address());
     }
 }

@@ -9,7 +9,7 @@ import dev.wirecord.kafka.FindCoordinatorResponse_CoordinatorBuilder;
 import java.util.Optional;
 
 /** Handles FindCoordinator. */
-public final class Coordinators implements Behaviour {
+public final class Coordinators implements ApiHandler {
 
     private static final int FIRST_WITH_LIST = 4;
     private static final int FIRST_WITH_SHARE = 6;
@@ -26,7 +26,7 @@ public final class Coordinators implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(FindCoordinatorRequest.class, this::find);
+        apis.register(FindCoordinatorRequest.class, this::find);
     }
 
     @Override
@@ -34,15 +34,15 @@ public final class Coordinators implements Behaviour {
         cluster.resetCoordinators();
     }
 
-    private FindCoordinatorResponse find(FindCoordinatorRequest request, Caller caller) {
+    private FindCoordinatorResponse find(FindCoordinatorRequest request, MockRequestContext context) {
         FindCoordinatorResponseBuilder response = new FindCoordinatorResponseBuilder();
-        if (caller.version() >= FIRST_WITH_LIST) {
+        if (context.version() >= FIRST_WITH_LIST) {
             return response.coordinators(request.coordinatorKeys().stream()
-                            .map(key -> find(request.keyType(), key, caller.version()))
+                            .map(key -> find(request.keyType(), key, context.version()))
                             .toList())
                     .build();
         }
-        Coordinator found = find(request.keyType(), request.key(), caller.version());
+        Coordinator found = find(request.keyType(), request.key(), context.version());
         return response.errorCode(found.errorCode())
                 .nodeId(found.nodeId())
                 .host(found.host())

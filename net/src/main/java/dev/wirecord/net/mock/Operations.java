@@ -28,7 +28,7 @@ public final class Operations {
             bits(CREATE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE);
 
     /** The value in a response if the client did not request authorized operations. */
-    public static final int NOT_ASKED = Integer.MIN_VALUE;
+    public static final int NOT_REQUESTED = Integer.MIN_VALUE;
 
     private Operations() {}
 

@@ -1,5 +1,5 @@
 /**
- * The in-memory broker. {@link dev.wirecord.net.mock.Behaviour}s handle requests, and share a
+ * The in-memory broker. {@link dev.wirecord.net.mock.ApiHandler}s handle requests, and share a
  * {@link dev.wirecord.net.mock.Cluster} and a {@link dev.wirecord.net.mock.Clock}. Nothing here depends on sockets or
  * rules.
  *

@@ -68,9 +68,9 @@ final class KafkaScramClient extends ClientMechanism {
         }
         ServerFirstMessage first = ServerFirstMessage.parseFrom(challenge, nonce);
         int iterations = first.getIterationCount();
-        if (iterations < SaltedPassword.LEAST_ITERATIONS || iterations > SaltedPassword.MOST_ITERATIONS) {
+        if (iterations < SaltedPassword.MIN_ITERATIONS || iterations > SaltedPassword.MAX_ITERATIONS) {
             throw new SaslException("The broker's " + mechanism.getName() + " iteration count must be from "
-                    + SaltedPassword.LEAST_ITERATIONS + " to " + SaltedPassword.MOST_ITERATIONS + ", but was "
+                    + SaltedPassword.MIN_ITERATIONS + " to " + SaltedPassword.MAX_ITERATIONS + ", but was "
                     + iterations + ".");
         }
         byte[] salt = Base64.getDecoder().decode(first.getSalt());

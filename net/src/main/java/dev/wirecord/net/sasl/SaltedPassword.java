@@ -10,8 +10,8 @@ import javax.security.sasl.SaslException;
 /** Derives SCRAM's SaltedPassword (RFC 5802). The library would prepare the password with SASLprep, which Kafka never does. */
 final class SaltedPassword {
 
-    static final int LEAST_ITERATIONS = 4096;
-    static final int MOST_ITERATIONS = 16384;
+    static final int MIN_ITERATIONS = 4096;
+    static final int MAX_ITERATIONS = 16384;
 
     private SaltedPassword() {}
 

@@ -35,9 +35,9 @@ public final class ScramCredential {
             throw new IllegalArgumentException("storedKey and serverKey must both have 32 or 64 bytes, but had "
                     + storedKey.length + " and " + serverKey.length);
         }
-        if (iterations < SaltedPassword.LEAST_ITERATIONS || iterations > SaltedPassword.MOST_ITERATIONS) {
-            throw new IllegalArgumentException("iterations must be from " + SaltedPassword.LEAST_ITERATIONS + " to "
-                    + SaltedPassword.MOST_ITERATIONS + ", but was " + iterations);
+        if (iterations < SaltedPassword.MIN_ITERATIONS || iterations > SaltedPassword.MAX_ITERATIONS) {
+            throw new IllegalArgumentException("iterations must be from " + SaltedPassword.MIN_ITERATIONS + " to "
+                    + SaltedPassword.MAX_ITERATIONS + ", but was " + iterations);
         }
         return new ScramCredential(salt, storedKey, serverKey, iterations);
     }

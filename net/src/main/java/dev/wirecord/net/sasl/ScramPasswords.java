@@ -8,7 +8,7 @@ import javax.security.sasl.SaslException;
 
 /** Derives SCRAM credentials from passwords. Nothing is cached, so that an unknown user takes as long as a known one. */
 final class ScramPasswords extends ScramStore {
-    private static final int ITERATIONS = SaltedPassword.LEAST_ITERATIONS;
+    private static final int ITERATIONS = SaltedPassword.MIN_ITERATIONS;
 
     private final Function<String, Optional<String>> passwords;
 

@@ -52,7 +52,7 @@ final class StoredScramKeys extends ScramStore {
                 : deriveSalt(mechanism, user, template.salt().length);
         byte[] key = new byte[keyLength(mechanism)];
         return ScramCredential.of(
-                salt, key, key, template == null ? SaltedPassword.LEAST_ITERATIONS : template.iterations());
+                salt, key, key, template == null ? SaltedPassword.MIN_ITERATIONS : template.iterations());
     }
 
     private byte[] kafkaSalt(ScramMechanism mechanism, String user) {

@@ -13,9 +13,9 @@ import dev.wirecord.net.internal.dispatch.Response;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.Feature;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
@@ -107,14 +107,14 @@ final class BrokerFallback implements Fallback {
         int apiKey = request.id().apiKey();
         RequestFrame<?> decoded = request.decode();
         String clientId = Objects.requireNonNullElse(decoded.header().clientId(), "");
-        Caller caller = new Caller(
+        MockRequestContext context = new MockRequestContext(
                 broker, request.id().apiVersion(), clientId, request.exchange().client());
         try {
             return (replaced.contains(apiKey)
-                            ? handleReplaced(apiKey, decoded.body(), caller)
-                            : apis.handle(decoded.body(), caller).orElseThrow())
+                            ? handleReplaced(apiKey, decoded.body(), context)
+                            : apis.handle(decoded.body(), context).orElseThrow())
                     .thenApply(Response.Body::new);
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             LOG.log(Level.DEBUG, "Rejected " + request, e);
             return dispatcher.responses().error(request, e.error()).now();
         } catch (RuntimeException e) {
@@ -123,13 +123,13 @@ final class BrokerFallback implements Fallback {
     }
 
     /** Converts the records of a fork to Kafka's and back, in the nearest version that Kafka has. */
-    private CompletionStage<Object> handleReplaced(int apiKey, Object request, Caller caller) {
+    private CompletionStage<Object> handleReplaced(int apiKey, Object request, MockRequestContext context) {
         CodecRegistry fork = dispatcher.registry();
         Versions known = stable(Catalog.REGISTRY.request(apiKey).schema());
-        int version = Math.max(known.lowest(), Math.min(caller.version(), known.highest()));
+        int version = Math.max(known.lowest(), Math.min(context.version(), known.highest()));
         return apis.handle(
                         convert(request, version, fork.request(apiKey), Catalog.REGISTRY.request(apiKey)),
-                        new Caller(broker, version, caller.clientId(), caller.address()))
+                        new MockRequestContext(broker, version, context.clientId(), context.address()))
                 .orElseThrow()
                 .thenApply(response ->
                         convert(response, version, Catalog.REGISTRY.response(apiKey), fork.response(apiKey)));

@@ -108,7 +108,7 @@ public final class ClientSocket {
                 onEndOfInput.run();
                 return;
             }
-            if (!queue.awaitRoom()) {
+            if (!queue.awaitCapacity()) {
                 return;
             }
             checkSize(frames.size(), pipeline);

@@ -68,7 +68,7 @@ final class Responder {
             dispatcher.metrics().report(request, 0, queued instanceof Response.Close ? DISCONNECTED : NO_RESPONSE);
         } else {
             // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
-            queued = queue.hasRoomForResponse() ? encode(request, response) : response;
+            queued = queue.hasCapacityForResponse() ? encode(request, response) : response;
         }
         if (!queue.complete(request, queued)) {
             return;

@@ -39,16 +39,16 @@ final class ResponseQueue {
     }
 
     /** Waits until another request may be handled, and returns false if none ever will be. */
-    synchronized boolean awaitRoom() {
-        return Monitors.await(this, () -> !acceptsRequests || isDiscarding || hasRoom(), Long.MAX_VALUE)
+    synchronized boolean awaitCapacity() {
+        return Monitors.await(this, () -> !acceptsRequests || isDiscarding || hasCapacity(), Long.MAX_VALUE)
                 && acceptsRequests;
     }
 
-    private boolean hasRoom() {
-        return inFlight < maxInFlight && requestBytes < MAX_REQUEST_BYTES && hasRoomForResponse();
+    private boolean hasCapacity() {
+        return inFlight < maxInFlight && requestBytes < MAX_REQUEST_BYTES && hasCapacityForResponse();
     }
 
-    synchronized boolean hasRoomForResponse() {
+    synchronized boolean hasCapacityForResponse() {
         return responseBytes < MAX_RESPONSE_BYTES;
     }
 

@@ -9,16 +9,16 @@ import dev.wirecord.kafka.DescribeQuorumResponse_NodeBuilder;
 import dev.wirecord.kafka.DescribeQuorumResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.DescribeQuorumResponse_ReplicaStateBuilder;
 import dev.wirecord.kafka.DescribeQuorumResponse_TopicDataBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.topic.Topic;
 import java.util.List;
 
 /** Handles DescribeQuorum (KIP-595). Every running broker is also a controller, and the first is the active one. */
-public final class Quorum implements Behaviour {
+public final class Quorum implements ApiHandler {
 
     private static final int FIRST_WITH_NODES = 2;
 
@@ -31,13 +31,13 @@ public final class Quorum implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeQuorumRequest.class, this::describe);
+        apis.register(DescribeQuorumRequest.class, this::describe);
     }
 
     @Override
     public void reset() {}
 
-    private DescribeQuorumResponse describe(DescribeQuorumRequest request, Caller caller) {
+    private DescribeQuorumResponse describe(DescribeQuorumRequest request, MockRequestContext context) {
         boolean isMetadataLog = request.topics().size() == 1
                 && request.topics().get(0).topicName().equals(Topic.METADATA_LOG)
                 && request.topics().get(0).partitions().size() == 1
@@ -65,7 +65,7 @@ public final class Quorum implements Behaviour {
                                 .build())
                         .toList())
                 .nodes(nodes.stream()
-                        .filter(node -> caller.version() >= FIRST_WITH_NODES)
+                        .filter(node -> context.version() >= FIRST_WITH_NODES)
                         .map(node -> new DescribeQuorumResponse_NodeBuilder()
                                 .nodeId(node.id())
                                 .listeners(List.of(new DescribeQuorumResponse_ListenerBuilder()

@@ -13,11 +13,11 @@ import dev.wirecord.kafka.DescribeClientQuotasResponseBuilder;
 import dev.wirecord.kafka.DescribeClientQuotasResponse_EntityDataBuilder;
 import dev.wirecord.kafka.DescribeClientQuotasResponse_EntryDataBuilder;
 import dev.wirecord.kafka.DescribeClientQuotasResponse_ValueDataBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Duplicates;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Stores client quotas (KIP-546), without enforcing them. */
-public final class Quotas implements Behaviour {
+public final class Quotas implements ApiHandler {
 
     /** The match types of a DescribeClientQuotas filter. */
     private static final byte EXACT = 0;
@@ -66,8 +66,8 @@ public final class Quotas implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeClientQuotasRequest.class, this::describe)
-                .answer(AlterClientQuotasRequest.class, this::alter);
+        apis.register(DescribeClientQuotasRequest.class, this::describe)
+                .register(AlterClientQuotasRequest.class, this::alter);
     }
 
     @Override
@@ -81,30 +81,30 @@ public final class Quotas implements Behaviour {
             if (component.matchType() < EXACT
                     || component.matchType() > ANY
                     || (component.matchType() == EXACT) != (component.match() != null)) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REQUEST,
                         "match type must be 0 with a name, or 1 or 2 without one, but was " + component.matchType());
             }
             if (!USERS.contains(component.entityType())
                     && !component.entityType().equals(ADDRESS)) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.UNSUPPORTED_VERSION, "unsupported quota entity type " + component.entityType());
             }
             if (!types.add(component.entityType())) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REQUEST, "duplicate entity type in the filter: " + component.entityType());
             }
         }
         if (types.contains(ADDRESS) && types.size() > 1) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST, "the entity type ip cannot be combined with user or client-id");
         }
     }
 
-    private DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, Caller caller) {
+    private DescribeClientQuotasResponse describe(DescribeClientQuotasRequest request, MockRequestContext context) {
         try {
             validate(request);
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return new DescribeClientQuotasResponseBuilder()
                     .errorCode(e.error().code())
                     .errorMessage(e.getMessage())
@@ -150,7 +150,7 @@ public final class Quotas implements Behaviour {
         };
     }
 
-    private AlterClientQuotasResponse alter(AlterClientQuotasRequest request, Caller caller) {
+    private AlterClientQuotasResponse alter(AlterClientQuotasRequest request, MockRequestContext context) {
         var duplicates = Duplicates.keys(request.entries(), Quotas::entity);
         return new AlterClientQuotasResponseBuilder()
                 .entries(Duplicates.keepLast(request.entries(), Quotas::entity).stream()
@@ -169,10 +169,11 @@ public final class Quotas implements Behaviour {
                                                             .toList());
                             try {
                                 if (duplicates.contains(entity(entry))) {
-                                    throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate entity in the request");
+                                    throw new ApiErrorException(
+                                            KafkaError.INVALID_REQUEST, "duplicate entity in the request");
                                 }
                                 alter(entry, request.validateOnly());
-                            } catch (Refusal e) {
+                            } catch (ApiErrorException e) {
                                 result.errorCode(e.error().code()).errorMessage(e.getMessage());
                             }
                             return result.build();
@@ -194,7 +195,7 @@ public final class Quotas implements Behaviour {
         Set<String> changed = new HashSet<>();
         for (AlterClientQuotasRequest.OpData change : entry.ops()) {
             if (!changed.add(change.key())) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate quota key " + change.key());
+                throw new ApiErrorException(KafkaError.INVALID_REQUEST, "duplicate quota key " + change.key());
             }
             if (change.remove()) {
                 values.remove(change.key());
@@ -217,25 +218,25 @@ public final class Quotas implements Behaviour {
         if (isNamed && entity.keySet().equals(Set.of(ADDRESS))) {
             for (Optional<String> machine : entity.values()) {
                 if (machine.isPresent() && !MACHINE.matcher(machine.get()).matches()) {
-                    throw new Refusal(
+                    throw new ApiErrorException(
                             KafkaError.INVALID_REQUEST,
                             "ip must be an IP address or host name, but was \"" + machine.get() + "\"");
                 }
             }
             return OF_ADDRESSES;
         }
-        throw new Refusal(KafkaError.INVALID_REQUEST, "unsupported quota entity types " + entity.keySet());
+        throw new ApiErrorException(KafkaError.INVALID_REQUEST, "unsupported quota entity types " + entity.keySet());
     }
 
     private static double checked(AlterClientQuotasRequest.OpData change, @Nullable Double greatest) {
         if (greatest == null) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST, "unknown quota key \"" + change.key() + "\" for this entity type");
         }
         double value = change.value();
         boolean isWhole = !greatest.isInfinite();
         if (!(value > 0 && value <= greatest) || (isWhole && value != Math.rint(value))) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST,
                     change.key() + " must be a positive "
                             + (isWhole ? "integer of at most " + greatest.longValue() : "number") + ", but was "

@@ -14,9 +14,9 @@ import dev.wirecord.kafka.DescribeUserScramCredentialsResponse.DescribeUserScram
 import dev.wirecord.kafka.DescribeUserScramCredentialsResponseBuilder;
 import dev.wirecord.kafka.DescribeUserScramCredentialsResponse_CredentialInfoBuilder;
 import dev.wirecord.kafka.DescribeUserScramCredentialsResponse_DescribeUserScramCredentialsResultBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,13 +27,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Stores the metadata of SCRAM credentials (KIP-554). Authentication does not use it, but the builder's users. */
-public final class ScramCredentials implements Behaviour {
+public final class ScramCredentials implements ApiHandler {
 
     /** Kafka's ids of SCRAM-SHA-256 and SCRAM-SHA-512. */
     private static final Set<Byte> MECHANISMS = Set.of((byte) 1, (byte) 2);
 
     private static final int FEWEST_ITERATIONS = 4096;
-    private static final int MOST_ITERATIONS = 16384;
+    private static final int MAX_ITERATIONS = 16384;
 
     /** The iterations, by user and mechanism. */
     private final Map<String, Map<Byte, Integer>> users = new TreeMap<>();
@@ -43,8 +43,8 @@ public final class ScramCredentials implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeUserScramCredentialsRequest.class, this::describe)
-                .answer(AlterUserScramCredentialsRequest.class, this::alter);
+        apis.register(DescribeUserScramCredentialsRequest.class, this::describe)
+                .register(AlterUserScramCredentialsRequest.class, this::alter);
     }
 
     @Override
@@ -52,14 +52,16 @@ public final class ScramCredentials implements Behaviour {
         users.clear();
     }
 
-    private DescribeUserScramCredentialsResponse describe(DescribeUserScramCredentialsRequest request, Caller caller) {
-        Collection<String> asked = request.users() == null || request.users().isEmpty()
-                ? users.keySet()
-                : request.users().stream().map(UserName::name).toList();
-        Set<String> repeated = repeated(asked);
+    private DescribeUserScramCredentialsResponse describe(
+            DescribeUserScramCredentialsRequest request, MockRequestContext context) {
+        Collection<String> requested =
+                request.users() == null || request.users().isEmpty()
+                        ? users.keySet()
+                        : request.users().stream().map(UserName::name).toList();
+        Set<String> repeated = repeated(requested);
         return new DescribeUserScramCredentialsResponseBuilder()
                 .errorMessage(null)
-                .results(asked.stream()
+                .results(requested.stream()
                         .distinct()
                         .map(user -> describe(user, repeated.contains(user)))
                         .toList())
@@ -89,7 +91,8 @@ public final class ScramCredentials implements Behaviour {
                 .build();
     }
 
-    private AlterUserScramCredentialsResponse alter(AlterUserScramCredentialsRequest request, Caller caller) {
+    private AlterUserScramCredentialsResponse alter(
+            AlterUserScramCredentialsRequest request, MockRequestContext context) {
         List<String> changed = Stream.concat(
                         request.deletions().stream().map(ScramCredentialDeletion::name),
                         request.upsertions().stream().map(ScramCredentialUpsertion::name))
@@ -138,7 +141,7 @@ public final class ScramCredentials implements Behaviour {
         }
         if (change.name().isEmpty()
                 || change.iterations() < FEWEST_ITERATIONS
-                || change.iterations() > MOST_ITERATIONS) {
+                || change.iterations() > MAX_ITERATIONS) {
             return KafkaError.UNACCEPTABLE_CREDENTIAL;
         }
         users.computeIfAbsent(change.name(), any -> new TreeMap<>()).put(change.mechanism(), change.iterations());

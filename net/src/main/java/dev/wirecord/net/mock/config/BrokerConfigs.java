@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.config;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Node;
-import dev.wirecord.net.mock.Refusal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,10 +25,10 @@ public final class BrokerConfigs implements Configured {
     private final Cluster cluster;
     private final String protocol;
     private final Map<String, String> common;
-    private final Map<String, Option> topicDefaults;
-    private final Map<String, Option> groupDefaults;
+    private final Map<String, ConfigDefinition> topicDefaults;
+    private final Map<String, ConfigDefinition> groupDefaults;
     private final Consumer<BrokerDefaults> topics;
-    private final Options options;
+    private final ConfigDefinitions definitions;
     private final Map<String, Map<String, String>> changed = new HashMap<>();
 
     /**
@@ -42,8 +42,8 @@ public final class BrokerConfigs implements Configured {
             Cluster cluster,
             String protocol,
             Map<String, String> common,
-            Options ofTopics,
-            Options ofGroups,
+            ConfigDefinitions ofTopics,
+            ConfigDefinitions ofGroups,
             Consumer<BrokerDefaults> topics) {
         this.cluster = cluster;
         this.protocol = protocol;
@@ -51,9 +51,9 @@ public final class BrokerConfigs implements Configured {
         this.topicDefaults = defaults(ofTopics);
         this.groupDefaults = defaults(ofGroups);
         this.topics = topics;
-        List<Option> defaults = new ArrayList<>(topicDefaults.values());
+        List<ConfigDefinition> defaults = new ArrayList<>(topicDefaults.values());
         defaults.addAll(groupDefaults.values());
-        this.options = BrokerOptions.with(defaults);
+        this.definitions = BrokerConfigDefinitions.with(defaults);
         updateTopics();
     }
 
@@ -62,11 +62,13 @@ public final class BrokerConfigs implements Configured {
     }
 
     /** Returns config definitions by the names of their broker defaults. */
-    private static Map<String, Option> defaults(Options options) {
-        return options.all().stream()
+    private static Map<String, ConfigDefinition> defaults(ConfigDefinitions definitions) {
+        return definitions.all().stream()
                 // The mock has no streams groups.
-                .filter(option -> option.brokerName() != null && !option.name().startsWith("streams."))
-                .collect(Collectors.toMap(option -> String.valueOf(option.brokerName()), option -> option));
+                .filter(definition ->
+                        definition.brokerName() != null && !definition.name().startsWith("streams."))
+                .collect(Collectors.toMap(
+                        definition -> String.valueOf(definition.brokerName()), definition -> definition));
     }
 
     @Override
@@ -75,8 +77,8 @@ public final class BrokerConfigs implements Configured {
     }
 
     @Override
-    public Options options() {
-        return options;
+    public ConfigDefinitions definitions() {
+        return definitions;
     }
 
     @Override
@@ -85,25 +87,25 @@ public final class BrokerConfigs implements Configured {
     }
 
     @Override
-    public Map<String, String> values(String name, Caller caller) {
-        if (!name.equals(ALL) && !name.equals(String.valueOf(caller.broker()))) {
-            throw new Refusal(
+    public Map<String, String> values(String name, MockRequestContext context) {
+        if (!name.equals(ALL) && !name.equals(String.valueOf(context.broker()))) {
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST,
-                    "broker id must be that of the receiving broker, " + caller.broker() + ", but was \"" + name
+                    "broker id must be that of the receiving broker, " + context.broker() + ", but was \"" + name
                             + "\"");
         }
         return changed.getOrDefault(name, Map.of());
     }
 
     @Override
-    public void configure(String name, Map<String, String> values, boolean isTrial, Caller caller) {
-        values(name, caller);
-        values.keySet().forEach(option -> requireChangeable(name, option));
+    public void configure(String name, Map<String, String> values, boolean isTrial, MockRequestContext context) {
+        values(name, context);
+        values.keySet().forEach(definition -> requireChangeable(name, definition));
         try {
-            options.require(values);
-        } catch (Refusal e) {
+            definitions.require(values);
+        } catch (ApiErrorException e) {
             // Kafka uses this error code only for broker configs.
-            throw new Refusal(KafkaError.INVALID_REQUEST, String.valueOf(e.getMessage()));
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
         if (!isTrial) {
             changed.put(name, Map.copyOf(values));
@@ -113,11 +115,11 @@ public final class BrokerConfigs implements Configured {
 
     private void requireChangeable(String broker, String name) {
         boolean isForTopics = topicDefaults.containsKey(name);
-        if (BrokerOptions.isTuning(options.find(name)) || (isForTopics && broker.equals(ALL))) {
+        if (BrokerConfigDefinitions.isTuning(definitions.find(name)) || (isForTopics && broker.equals(ALL))) {
             return;
         }
-        Option ofGroups = groupDefaults.get(name);
-        throw new Refusal(
+        ConfigDefinition ofGroups = groupDefaults.get(name);
+        throw new ApiErrorException(
                 KafkaError.INVALID_REQUEST,
                 "The mock cannot change " + name
                         + (isForTopics
@@ -126,20 +128,20 @@ public final class BrokerConfigs implements Configured {
     }
 
     @Override
-    public List<Setting> describe(String name, Caller caller) {
-        Map<String, String> own = values(name, caller);
+    public List<Setting> describe(String name, MockRequestContext context) {
+        Map<String, String> own = values(name, context);
         Map<String, String> ofAll = changed.getOrDefault(ALL, Map.of());
         if (name.equals(ALL)) {
-            return options.all().stream()
-                    .filter(option -> ofAll.containsKey(option.name()))
-                    .map(option -> describe(option, Map.of(), ofAll, Map.of()))
+            return definitions.all().stream()
+                    .filter(definition -> ofAll.containsKey(definition.name()))
+                    .map(definition -> describe(definition, Map.of(), ofAll, Map.of()))
                     .toList();
         }
-        Map<String, String> started = started(cluster.running(caller.broker()).orElse(Node.NONE));
-        return options.all().stream()
-                .map(option -> describe(option, own, ofAll, started))
+        Map<String, String> started = started(cluster.running(context.broker()).orElse(Node.NONE));
+        return definitions.all().stream()
+                .map(definition -> describe(definition, own, ofAll, started))
                 // As in Kafka, replication throttles are listed only if they are set.
-                .filter(setting -> setting.value() != null || !BrokerOptions.isTuning(setting.option()))
+                .filter(setting -> setting.value() != null || !BrokerConfigDefinitions.isTuning(setting.definition()))
                 .toList();
     }
 
@@ -154,23 +156,28 @@ public final class BrokerConfigs implements Configured {
     }
 
     private Setting describe(
-            Option option, Map<String, String> own, Map<String, String> ofAll, Map<String, String> started) {
+            ConfigDefinition definition,
+            Map<String, String> own,
+            Map<String, String> ofAll,
+            Map<String, String> started) {
         List<Setting.Origin> origins = new ArrayList<>();
-        add(origins, option, own, ResourceType.BROKER.source());
-        add(origins, option, ofAll, Setting.FROM_ALL_BROKERS);
-        add(origins, option, started, Setting.STATIC_BROKER_CONFIG);
-        if (option.defaultValue() != null) {
-            origins.add(new Setting.Origin(option.name(), option.defaultValue(), Setting.DEFAULT));
+        add(origins, definition, own, ResourceType.BROKER.source());
+        add(origins, definition, ofAll, Setting.FROM_ALL_BROKERS);
+        add(origins, definition, started, Setting.STATIC_BROKER_CONFIG);
+        if (definition.defaultValue() != null) {
+            origins.add(new Setting.Origin(definition.name(), definition.defaultValue(), Setting.DEFAULT));
         }
         String value = origins.isEmpty() ? null : origins.get(0).value();
-        boolean canChange = BrokerOptions.isTuning(option) || topicDefaults.containsKey(option.name());
-        return new Setting(option, value, !canChange, origins);
+        boolean canChange =
+                BrokerConfigDefinitions.isTuning(definition) || topicDefaults.containsKey(definition.name());
+        return new Setting(definition, value, !canChange, origins);
     }
 
-    private static void add(List<Setting.Origin> origins, Option option, Map<String, String> values, byte source) {
-        String value = values.get(option.name());
+    private static void add(
+            List<Setting.Origin> origins, ConfigDefinition definition, Map<String, String> values, byte source) {
+        String value = values.get(definition.name());
         if (value != null) {
-            origins.add(new Setting.Origin(option.name(), value, source));
+            origins.add(new Setting.Origin(definition.name(), value, source));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.wirecord.net.mock.config;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.IncrementalAlterConfigsRequest.AlterableConfig;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,41 +22,42 @@ final class Changes {
     /**
      * Returns the values after the changes, without validating them.
      *
-     * @throws Refusal if an operation is invalid
+     * @throws ApiErrorException if an operation is invalid
      */
     static Map<String, String> apply(Configured kind, Map<String, String> values, List<AlterableConfig> changes) {
         if (changes.stream().map(AlterableConfig::name).distinct().count() < changes.size()) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate config in the request");
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, "duplicate config in the request");
         }
         Map<String, String> changed = new HashMap<>(values);
         for (AlterableConfig change : changes) {
             if (change.configOperation() == DELETE) {
                 changed.remove(change.name());
             } else if (change.value() == null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, change.name() + " must have a value");
+                throw new ApiErrorException(KafkaError.INVALID_REQUEST, change.name() + " must have a value");
             } else if (change.configOperation() == SET) {
                 changed.put(change.name(), change.value());
             } else {
-                Option option = kind.options().find(change.name());
+                ConfigDefinition definition = kind.definitions().find(change.name());
                 // Kafka does not know which group configs are lists.
-                if (option.type() != OptionType.LIST || kind.type() == ResourceType.GROUP) {
-                    throw new Refusal(
-                            KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + option.name());
+                if (definition.type() != ConfigType.LIST || kind.type() == ResourceType.GROUP) {
+                    throw new ApiErrorException(
+                            KafkaError.INVALID_CONFIG, "APPEND and SUBTRACT are not allowed for " + definition.name());
                 }
-                changed.put(option.name(), alterList(kind.options().value(values, option.name()), change));
+                changed.put(definition.name(), alterList(kind.definitions().value(values, definition.name()), change));
             }
         }
         return changed;
     }
 
     private static String alterList(String value, AlterableConfig change) {
-        Set<String> elements = new LinkedHashSet<>(Option.elements(value));
-        List<String> named = Option.elements(change.value());
+        Set<String> elements = new LinkedHashSet<>(ConfigDefinition.elements(value));
+        List<String> named = ConfigDefinition.elements(change.value());
         switch (change.configOperation()) {
             case APPEND -> elements.addAll(named);
             case SUBTRACT -> elements.removeAll(new LinkedHashSet<>(named));
             default ->
-                throw new Refusal(KafkaError.INVALID_REQUEST, "unknown config operation " + change.configOperation());
+                throw new ApiErrorException(
+                        KafkaError.INVALID_REQUEST, "unknown config operation " + change.configOperation());
         }
         return String.join(",", elements);
     }

@@ -22,11 +22,11 @@ import dev.wirecord.kafka.ListConfigResourcesRequest;
 import dev.wirecord.kafka.ListConfigResourcesResponse;
 import dev.wirecord.kafka.ListConfigResourcesResponseBuilder;
 import dev.wirecord.kafka.ListConfigResourcesResponse_ConfigResourceBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Duplicates;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, describes and alters the configs of all resource types. */
-public final class Configs implements Behaviour {
+public final class Configs implements ApiHandler {
 
     private static final int FIRST_LIST_OF_ALL_TYPES = 1;
 
@@ -53,10 +53,10 @@ public final class Configs implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeConfigsRequest.class, this::describe)
-                .answer(IncrementalAlterConfigsRequest.class, this::alter)
-                .answer(AlterConfigsRequest.class, this::replace)
-                .answer(ListConfigResourcesRequest.class, this::list);
+        apis.register(DescribeConfigsRequest.class, this::describe)
+                .register(IncrementalAlterConfigsRequest.class, this::alter)
+                .register(AlterConfigsRequest.class, this::replace)
+                .register(ListConfigResourcesRequest.class, this::list);
     }
 
     @Override
@@ -68,19 +68,20 @@ public final class Configs implements Behaviour {
         return all.stream()
                 .filter(each -> each.type().id() == type)
                 .findFirst()
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new ApiErrorException(
                         KafkaError.INVALID_REQUEST, "the mock does not support configs of resource type " + type));
     }
 
-    private DescribeConfigsResponse describe(DescribeConfigsRequest request, Caller caller) {
+    private DescribeConfigsResponse describe(DescribeConfigsRequest request, MockRequestContext context) {
         return new DescribeConfigsResponseBuilder()
                 .results(request.resources().stream()
-                        .map(resource -> describe(resource, request.includeSynonyms(), caller))
+                        .map(resource -> describe(resource, request.includeSynonyms(), context))
                         .toList())
                 .build();
     }
 
-    private DescribeConfigsResult describe(DescribeConfigsResource resource, boolean withSynonyms, Caller caller) {
+    private DescribeConfigsResult describe(
+            DescribeConfigsResource resource, boolean withSynonyms, MockRequestContext context) {
         DescribeConfigsResponse_DescribeConfigsResultBuilder result =
                 new DescribeConfigsResponse_DescribeConfigsResultBuilder()
                         .resourceType(resource.resourceType())
@@ -88,14 +89,14 @@ public final class Configs implements Behaviour {
                         .errorMessage(null);
         try {
             List<String> keys = resource.configurationKeys();
-            return result.configs(find(resource.resourceType()).describe(resource.resourceName(), caller).stream()
+            return result.configs(find(resource.resourceType()).describe(resource.resourceName(), context).stream()
                             .filter(setting -> keys == null
                                     || keys.isEmpty()
-                                    || keys.contains(setting.option().name()))
+                                    || keys.contains(setting.definition().name()))
                             .map(setting -> describe(setting, withSynonyms))
                             .toList())
                     .build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code())
                     .errorMessage(e.getMessage())
                     .build();
@@ -105,11 +106,11 @@ public final class Configs implements Behaviour {
     private static DescribeConfigsResourceResult describe(Setting setting, boolean withSynonyms) {
         List<Setting.Origin> synonyms = withSynonyms ? setting.origins() : List.of();
         return new DescribeConfigsResponse_DescribeConfigsResourceResultBuilder()
-                .name(setting.option().name())
+                .name(setting.definition().name())
                 .value(setting.value())
                 .readOnly(setting.isReadOnly())
                 .configSource(setting.source())
-                .configType(setting.option().type().id())
+                .configType(setting.definition().type().id())
                 .documentation(null)
                 .synonyms(synonyms.stream()
                         .map(origin -> new DescribeConfigsResponse_DescribeConfigsSynonymBuilder()
@@ -121,7 +122,7 @@ public final class Configs implements Behaviour {
                 .build();
     }
 
-    private IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request, Caller caller) {
+    private IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request, MockRequestContext context) {
         Set<Resource> duplicates =
                 Duplicates.keys(request.resources(), each -> new Resource(each.resourceType(), each.resourceName()));
         return new IncrementalAlterConfigsResponseBuilder()
@@ -132,8 +133,8 @@ public final class Configs implements Behaviour {
                                     new Resource(resource.resourceType(), name),
                                     duplicates,
                                     request.validateOnly(),
-                                    caller,
-                                    kind -> Changes.apply(kind, kind.values(name, caller), resource.configs()));
+                                    context,
+                                    kind -> Changes.apply(kind, kind.values(name, context), resource.configs()));
                             return new IncrementalAlterConfigsResponse_AlterConfigsResourceResponseBuilder()
                                     .resourceType(resource.resourceType())
                                     .resourceName(name)
@@ -145,7 +146,7 @@ public final class Configs implements Behaviour {
                 .build();
     }
 
-    private AlterConfigsResponse replace(AlterConfigsRequest request, Caller caller) {
+    private AlterConfigsResponse replace(AlterConfigsRequest request, MockRequestContext context) {
         Set<Resource> duplicates =
                 Duplicates.keys(request.resources(), each -> new Resource(each.resourceType(), each.resourceName()));
         return new AlterConfigsResponseBuilder()
@@ -155,7 +156,7 @@ public final class Configs implements Behaviour {
                                     new Resource(resource.resourceType(), resource.resourceName()),
                                     duplicates,
                                     request.validateOnly(),
-                                    caller,
+                                    context,
                                     kind -> values(resource));
                             return new AlterConfigsResponse_AlterConfigsResourceResponseBuilder()
                                     .resourceType(resource.resourceType())
@@ -172,10 +173,11 @@ public final class Configs implements Behaviour {
         Map<String, String> values = new HashMap<>();
         for (AlterConfigsRequest.AlterableConfig config : resource.configs()) {
             if (config.value() == null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, config.name() + " must have a value");
+                throw new ApiErrorException(KafkaError.INVALID_REQUEST, config.name() + " must have a value");
             }
             if (values.put(config.name(), config.value()) != null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate config in the request: " + config.name());
+                throw new ApiErrorException(
+                        KafkaError.INVALID_REQUEST, "duplicate config in the request: " + config.name());
             }
         }
         return values;
@@ -185,29 +187,30 @@ public final class Configs implements Behaviour {
             Resource resource,
             Set<Resource> duplicates,
             boolean isTrial,
-            Caller caller,
+            MockRequestContext context,
             Function<Configured, Map<String, String>> values) {
         try {
             if (duplicates.contains(resource)) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate resource in the request: " + resource.name());
+                throw new ApiErrorException(
+                        KafkaError.INVALID_REQUEST, "duplicate resource in the request: " + resource.name());
             }
             Configured kind = find(resource.type());
             if (kind.type() == ResourceType.TOPIC && resource.name().isEmpty()) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "topic name must not be empty");
+                throw new ApiErrorException(KafkaError.INVALID_REQUEST, "topic name must not be empty");
             }
-            kind.configure(resource.name(), values.apply(kind), isTrial, caller);
+            kind.configure(resource.name(), values.apply(kind), isTrial, context);
             return new Outcome(KafkaError.NONE, null);
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return new Outcome(e.error(), e.getMessage());
         }
     }
 
-    private ListConfigResourcesResponse list(ListConfigResourcesRequest request, Caller caller) {
-        List<Byte> wanted = caller.version() < FIRST_LIST_OF_ALL_TYPES
+    private ListConfigResourcesResponse list(ListConfigResourcesRequest request, MockRequestContext context) {
+        List<Byte> wanted = context.version() < FIRST_LIST_OF_ALL_TYPES
                 ? List.of(ResourceType.CLIENT_METRICS.id())
                 : request.resourceTypes();
         if (!all.stream().map(kind -> kind.type().id()).toList().containsAll(wanted)) {
-            throw new Refusal(KafkaError.UNSUPPORTED_VERSION, "unknown resource type in " + wanted);
+            throw new ApiErrorException(KafkaError.UNSUPPORTED_VERSION, "unknown resource type in " + wanted);
         }
         return new ListConfigResourcesResponseBuilder()
                 .configResources(all.stream()

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.config;
 
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ public interface Configured {
     ResourceType type();
 
     /** Returns the config definitions. */
-    Options options();
+    ConfigDefinitions definitions();
 
     /** Returns the names of the existing resources. */
     Collection<String> names();
@@ -21,17 +21,17 @@ public interface Configured {
     /**
      * Returns the configs that are set on a resource.
      *
-     * @throws Refusal if the resource does not exist
+     * @throws ApiErrorException if the resource does not exist
      */
-    Map<String, String> values(String name, Caller caller);
+    Map<String, String> values(String name, MockRequestContext context);
 
     /**
      * Replaces all configs of a resource.
      *
      * @param isTrial whether to validate only
-     * @throws Refusal if the configs are invalid
+     * @throws ApiErrorException if the configs are invalid
      */
-    void configure(String name, Map<String, String> values, boolean isTrial, Caller caller);
+    void configure(String name, Map<String, String> values, boolean isTrial, MockRequestContext context);
 
     /** Returns the broker defaults that apply where a resource has no value of its own. */
     default BrokerDefaults inherited() {
@@ -44,12 +44,12 @@ public interface Configured {
     /**
      * Describes all configs of a resource.
      *
-     * @throws Refusal if the resource does not exist
+     * @throws ApiErrorException if the resource does not exist
      */
-    default List<Setting> describe(String name, Caller caller) {
-        Map<String, String> values = values(name, caller);
-        return options().all().stream()
-                .map(option -> Setting.of(type(), option, values, inherited()))
+    default List<Setting> describe(String name, MockRequestContext context) {
+        Map<String, String> values = values(name, context);
+        return definitions().all().stream()
+                .map(definition -> Setting.of(type(), definition, values, inherited()))
                 .toList();
     }
 }

@@ -1,9 +1,9 @@
 package dev.wirecord.net.mock.config;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
 /** The broker loggers. The mock has no configurable ones. */
 public final class Loggers implements Configured {
 
-    private static final Options NONE = new Options(List.of());
+    private static final ConfigDefinitions NONE = new ConfigDefinitions(List.of());
 
     private final Cluster cluster;
 
@@ -26,7 +26,7 @@ public final class Loggers implements Configured {
     }
 
     @Override
-    public Options options() {
+    public ConfigDefinitions definitions() {
         return NONE;
     }
 
@@ -36,19 +36,19 @@ public final class Loggers implements Configured {
     }
 
     @Override
-    public Map<String, String> values(String name, Caller caller) {
-        if (!name.equals(String.valueOf(caller.broker()))) {
-            throw new Refusal(
+    public Map<String, String> values(String name, MockRequestContext context) {
+        if (!name.equals(String.valueOf(context.broker()))) {
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST,
-                    "broker id must be that of the receiving broker, " + caller.broker() + ", but was \"" + name
+                    "broker id must be that of the receiving broker, " + context.broker() + ", but was \"" + name
                             + "\"");
         }
         return Map.of();
     }
 
     @Override
-    public void configure(String name, Map<String, String> values, boolean isTrial, Caller caller) {
-        values(name, caller);
+    public void configure(String name, Map<String, String> values, boolean isTrial, MockRequestContext context) {
+        values(name, context);
         NONE.require(values);
     }
 }

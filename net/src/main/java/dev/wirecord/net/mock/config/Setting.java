@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The effective value of a config on one resource.
  *
- * @param option the config definition
+ * @param definition the config definition
  * @param value the effective value, if any
  * @param isReadOnly whether the config cannot be altered
  * @param origins the config's synonyms, in order of precedence
  */
-public record Setting(Option option, @Nullable String value, boolean isReadOnly, List<Origin> origins) {
+public record Setting(ConfigDefinition definition, @Nullable String value, boolean isReadOnly, List<Origin> origins) {
 
     /** The config source of default values. */
     static final byte DEFAULT = 5;
@@ -39,13 +39,14 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
      * @param own the configs set on the resource
      * @param ofBrokers the broker defaults, by their broker names
      */
-    public static Setting of(ResourceType owner, Option option, Map<String, String> own, BrokerDefaults ofBrokers) {
+    public static Setting of(
+            ResourceType owner, ConfigDefinition definition, Map<String, String> own, BrokerDefaults ofBrokers) {
         List<Origin> origins = new ArrayList<>();
-        String value = own.get(option.name());
+        String value = own.get(definition.name());
         if (value != null) {
-            origins.add(new Origin(option.name(), value, owner.source()));
+            origins.add(new Origin(definition.name(), value, owner.source()));
         }
-        String brokerName = option.brokerName();
+        String brokerName = definition.brokerName();
         if (brokerName != null) {
             String inherited = ofBrokers.dynamic().get(brokerName);
             if (inherited != null) {
@@ -55,16 +56,16 @@ public record Setting(Option option, @Nullable String value, boolean isReadOnly,
             if (atStart != null) {
                 origins.add(new Origin(brokerName, atStart, STATIC_BROKER_CONFIG));
             }
-            if (!BrokerOptions.WITHOUT_DEFAULT.contains(brokerName)) {
-                origins.add(new Origin(brokerName, option.defaultValue(), DEFAULT));
+            if (!BrokerConfigDefinitions.WITHOUT_DEFAULT.contains(brokerName)) {
+                origins.add(new Origin(brokerName, definition.defaultValue(), DEFAULT));
             }
         } else if (owner == ResourceType.GROUP) {
             // Kafka lists such defaults for groups, but not for topics.
-            origins.add(new Origin(option.name(), option.defaultValue(), DEFAULT));
+            origins.add(new Origin(definition.name(), definition.defaultValue(), DEFAULT));
         }
         return new Setting(
-                option,
-                origins.isEmpty() ? option.defaultValue() : origins.get(0).value(),
+                definition,
+                origins.isEmpty() ? definition.defaultValue() : origins.get(0).value(),
                 false,
                 origins);
     }

@@ -35,8 +35,8 @@ public final class StaticConfig {
      * @param topicConfigs the topic configs, whose broker defaults are supported too
      * @throws IllegalArgumentException if the mock does not support the config, or the value is invalid
      */
-    public static String parse(String name, String value, Options topicConfigs) {
-        Option option = BrokerOptions.CONFIGURABLE.all().stream()
+    public static String parse(String name, String value, ConfigDefinitions topicConfigs) {
+        ConfigDefinition definition = BrokerConfigDefinitions.CONFIGURABLE.all().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .or(() -> topicConfigs.all().stream()
@@ -45,15 +45,16 @@ public final class StaticConfig {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "broker config " + name + " is not supported by the mock" + hint(name, topicConfigs)));
         String normalized =
-                option.type() == OptionType.BOOLEAN ? value.strip().toLowerCase(Locale.ROOT) : value.strip();
-        if (!option.accepts(normalized)) {
-            throw new IllegalArgumentException(name + " must be " + option.expected() + ", but was \"" + value + "\"");
+                definition.type() == ConfigType.BOOLEAN ? value.strip().toLowerCase(Locale.ROOT) : value.strip();
+        if (!definition.accepts(normalized)) {
+            throw new IllegalArgumentException(
+                    name + " must be " + definition.expected() + ", but was \"" + value + "\"");
         }
         return normalized;
     }
 
     /** Suggests the broker name of a topic or group config, or the name of the same config in milliseconds. */
-    private static String hint(String name, Options topicConfigs) {
+    private static String hint(String name, ConfigDefinitions topicConfigs) {
         if (BOUNDED.contains(name)) {
             return "; use group." + name;
         }
@@ -130,7 +131,7 @@ public final class StaticConfig {
 
     /** Returns the value or default of a broker config. */
     public int intValue(String name) {
-        return Integer.parseInt(BrokerOptions.CONFIGURABLE.value(values, name));
+        return Integer.parseInt(BrokerConfigDefinitions.CONFIGURABLE.value(values, name));
     }
 
     /** Returns the value or default of a broker config in milliseconds. */

@@ -1,8 +1,8 @@
 package dev.wirecord.net.mock.config;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 public final class StoredConfigs implements Configured {
 
     private final ResourceType type;
-    private final Options options;
+    private final ConfigDefinitions definitions;
     private final BrokerDefaults inherited;
     private final Consumer<Map<String, String>> check;
     private final Map<String, Map<String, String>> byName = new TreeMap<>();
@@ -23,16 +23,19 @@ public final class StoredConfigs implements Configured {
      *
      * @param check rejects inconsistent values
      */
-    public StoredConfigs(ResourceType type, Options options, Consumer<Map<String, String>> check) {
-        this(type, options, check, BrokerDefaults.NONE);
+    public StoredConfigs(ResourceType type, ConfigDefinitions definitions, Consumer<Map<String, String>> check) {
+        this(type, definitions, check, BrokerDefaults.NONE);
     }
 
     /** Creates an empty store for resources that inherit defaults from the brokers. */
     public StoredConfigs(
-            ResourceType type, Options options, Consumer<Map<String, String>> check, BrokerDefaults inherited) {
+            ResourceType type,
+            ConfigDefinitions definitions,
+            Consumer<Map<String, String>> check,
+            BrokerDefaults inherited) {
         this.inherited = inherited;
         this.type = type;
-        this.options = options;
+        this.definitions = definitions;
         this.check = check;
     }
 
@@ -42,8 +45,8 @@ public final class StoredConfigs implements Configured {
     }
 
     @Override
-    public Options options() {
-        return options;
+    public ConfigDefinitions definitions() {
+        return definitions;
     }
 
     @Override
@@ -62,17 +65,17 @@ public final class StoredConfigs implements Configured {
     }
 
     @Override
-    public Map<String, String> values(String name, Caller caller) {
+    public Map<String, String> values(String name, MockRequestContext context) {
         if (name.isEmpty()) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "resource name must not be empty");
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, "resource name must not be empty");
         }
         return values(name);
     }
 
     @Override
-    public void configure(String name, Map<String, String> values, boolean isTrial, Caller caller) {
-        values(name, caller);
-        options.require(values);
+    public void configure(String name, Map<String, String> values, boolean isTrial, MockRequestContext context) {
+        values(name, context);
+        definitions.require(values);
         check.accept(values);
         if (isTrial) {
             return;

@@ -16,12 +16,12 @@ import java.util.Map;
 final class FetchSession {
 
     /** The offsets last sent to the consumer. */
-    private record Told(long highWatermark, long logStart) {}
+    private record SentOffsets(long highWatermark, long logStart) {}
 
     private final int id;
     private final boolean usesTopicIds;
     private final Map<FetchTarget.Key, FetchTarget> targets = new LinkedHashMap<>();
-    private final Map<FetchTarget.Key, Told> told = new HashMap<>();
+    private final Map<FetchTarget.Key, SentOffsets> sent = new HashMap<>();
     private int epoch = 1;
 
     FetchSession(int id, boolean usesTopicIds, List<FetchTarget> targets) {
@@ -48,7 +48,7 @@ final class FetchSession {
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     FetchTarget.Key key = new FetchTarget.Key(topic.topic(), topic.topicId(), partition);
                     targets.remove(key);
-                    told.remove(key);
+                    sent.remove(key);
                 }));
         return KafkaError.NONE;
     }
@@ -63,19 +63,19 @@ final class FetchSession {
     }
 
     /** Returns whether the response must include a partition, because it has changed since the last one. */
-    boolean isNews(FetchTarget.Key key, PartitionData answer) {
-        boolean failed = answer.errorCode() != KafkaError.NONE.code();
+    boolean hasChanged(FetchTarget.Key key, PartitionData result) {
+        boolean failed = result.errorCode() != KafkaError.NONE.code();
         // After an error, the partition is included again as soon as it recovers.
-        Told now = new Told(failed ? -1 : answer.highWatermark(), answer.logStartOffset());
-        boolean hasRecords = !answer.records().isEmpty();
+        SentOffsets now = new SentOffsets(failed ? -1 : result.highWatermark(), result.logStartOffset());
+        boolean hasRecords = !result.records().isEmpty();
         FetchTarget target = targets.get(key);
         if (hasRecords && target != null) {
             targets.remove(key);
             targets.put(key, target);
         }
-        return !now.equals(told.put(key, now))
+        return !now.equals(sent.put(key, now))
                 || failed
                 || hasRecords
-                || answer.divergingEpoch().epoch() >= 0;
+                || result.divergingEpoch().epoch() >= 0;
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 final class FetchSessions {
 
     /** The default of max.incremental.fetch.session.cache.slots. */
-    private static final int MOST = 1000;
+    private static final int MAX_SESSIONS = 1000;
 
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
     private int last;
@@ -18,7 +18,7 @@ final class FetchSessions {
         last = last == Integer.MAX_VALUE ? 1 : last + 1;
         FetchSession session = new FetchSession(last, usesTopicIds, targets);
         sessions.put(last, session);
-        if (sessions.size() > MOST) {
+        if (sessions.size() > MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
         return session;

@@ -24,10 +24,10 @@ import dev.wirecord.kafka.OffsetForLeaderEpochResponse.EpochEndOffset;
 import dev.wirecord.kafka.OffsetForLeaderEpochResponseBuilder;
 import dev.wirecord.kafka.OffsetForLeaderEpochResponse_EpochEndOffsetBuilder;
 import dev.wirecord.kafka.OffsetForLeaderEpochResponse_OffsetForLeaderTopicResultBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Duplicates;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.log.FoundOffset;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.topic.Partition;
@@ -40,7 +40,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Handles ListOffsets, OffsetForLeaderEpoch and DeleteRecords. */
-public final class OffsetLookup implements Behaviour {
+public final class OffsetLookup implements ApiHandler {
 
     private static final int FIRST_WITH_EPOCHS = 4;
 
@@ -61,9 +61,9 @@ public final class OffsetLookup implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ListOffsetsRequest.class, this::list)
-                .answer(OffsetForLeaderEpochRequest.class, this::endOfEpochs)
-                .answer(DeleteRecordsRequest.class, this::delete);
+        apis.register(ListOffsetsRequest.class, this::list)
+                .register(OffsetForLeaderEpochRequest.class, this::endOfEpochs)
+                .register(DeleteRecordsRequest.class, this::delete);
     }
 
     @Override
@@ -73,13 +73,13 @@ public final class OffsetLookup implements Behaviour {
         return topics.find(topic).flatMap(found -> found.partition(partition));
     }
 
-    private KafkaError check(Optional<Partition> partition, Caller caller, int leaderEpoch) {
+    private KafkaError check(Optional<Partition> partition, MockRequestContext context, int leaderEpoch) {
         return partition
-                .map(found -> found.check(caller.broker(), leaderEpoch))
+                .map(found -> found.check(context.broker(), leaderEpoch))
                 .orElse(KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private ListOffsetsResponse list(ListOffsetsRequest request, Caller caller) {
+    private ListOffsetsResponse list(ListOffsetsRequest request, MockRequestContext context) {
         return new ListOffsetsResponseBuilder()
                 .topics(
                         Duplicates.mergeTopics(request.topics(), ListOffsetsTopic::name, ListOffsetsTopic::partitions)
@@ -90,7 +90,7 @@ public final class OffsetLookup implements Behaviour {
                                         .partitions(list(
                                                 topic.getKey(),
                                                 topic.getValue(),
-                                                caller,
+                                                context,
                                                 request.isolationLevel() == 1))
                                         .build())
                                 .toList())
@@ -98,30 +98,35 @@ public final class OffsetLookup implements Behaviour {
     }
 
     private List<ListOffsetsPartitionResponse> list(
-            String topic, List<ListOffsetsPartition> partitions, Caller caller, boolean isCommitted) {
+            String topic, List<ListOffsetsPartition> partitions, MockRequestContext context, boolean isCommitted) {
         Set<Integer> duplicates = Duplicates.keys(partitions, ListOffsetsPartition::partitionIndex);
         return Duplicates.keepLast(partitions, ListOffsetsPartition::partitionIndex).stream()
-                .map(asked -> list(topic, asked, duplicates.contains(asked.partitionIndex()), caller, isCommitted))
+                .map(requested ->
+                        list(topic, requested, duplicates.contains(requested.partitionIndex()), context, isCommitted))
                 .toList();
     }
 
     private ListOffsetsPartitionResponse list(
-            String topic, ListOffsetsPartition asked, boolean isDuplicate, Caller caller, boolean isCommitted) {
-        Optional<Partition> partition = find(topic, asked.partitionIndex());
+            String topic,
+            ListOffsetsPartition requested,
+            boolean isDuplicate,
+            MockRequestContext context,
+            boolean isCommitted) {
+        Optional<Partition> partition = find(topic, requested.partitionIndex());
         KafkaError error = isDuplicate
                 ? KafkaError.INVALID_REQUEST
-                : isTooNew(asked.timestamp(), caller.version())
+                : isTooNew(requested.timestamp(), context.version())
                         ? KafkaError.UNSUPPORTED_VERSION
-                        : check(partition, caller, asked.currentLeaderEpoch());
+                        : check(partition, context, requested.currentLeaderEpoch());
         FoundOffset found = error == KafkaError.NONE
-                ? find(partition.orElseThrow().log(), asked.timestamp(), isCommitted)
+                ? find(partition.orElseThrow().log(), requested.timestamp(), isCommitted)
                 : FoundOffset.NONE;
         return new ListOffsetsResponse_ListOffsetsPartitionResponseBuilder()
-                .partitionIndex(asked.partitionIndex())
+                .partitionIndex(requested.partitionIndex())
                 .errorCode(error.code())
                 .offset(found.offset())
                 .timestamp(found.timestamp())
-                .leaderEpoch(caller.version() < FIRST_WITH_EPOCHS ? -1 : found.leaderEpoch())
+                .leaderEpoch(context.version() < FIRST_WITH_EPOCHS ? -1 : found.leaderEpoch())
                 .build();
     }
 
@@ -144,34 +149,34 @@ public final class OffsetLookup implements Behaviour {
         return isCommitted && found.offset() >= log.stableEnd() ? FoundOffset.NONE : found;
     }
 
-    private OffsetForLeaderEpochResponse endOfEpochs(OffsetForLeaderEpochRequest request, Caller caller) {
+    private OffsetForLeaderEpochResponse endOfEpochs(OffsetForLeaderEpochRequest request, MockRequestContext context) {
         return new OffsetForLeaderEpochResponseBuilder()
                 .topics(request.topics().stream()
                         .map(topic -> new OffsetForLeaderEpochResponse_OffsetForLeaderTopicResultBuilder()
                                 .topic(topic.topic())
                                 .partitions(topic.partitions().stream()
-                                        .map(partition -> endOfEpoch(topic.topic(), partition, caller))
+                                        .map(partition -> endOfEpoch(topic.topic(), partition, context))
                                         .toList())
                                 .build())
                         .toList())
                 .build();
     }
 
-    private EpochEndOffset endOfEpoch(String topic, OffsetForLeaderPartition asked, Caller caller) {
-        Optional<Partition> partition = find(topic, asked.partition());
-        KafkaError error = check(partition, caller, asked.currentLeaderEpoch());
+    private EpochEndOffset endOfEpoch(String topic, OffsetForLeaderPartition requested, MockRequestContext context) {
+        Optional<Partition> partition = find(topic, requested.partition());
+        KafkaError error = check(partition, context, requested.currentLeaderEpoch());
         FoundOffset end = error == KafkaError.NONE
-                ? partition.orElseThrow().log().endOfEpoch(asked.leaderEpoch())
+                ? partition.orElseThrow().log().endOfEpoch(requested.leaderEpoch())
                 : FoundOffset.NONE;
         return new OffsetForLeaderEpochResponse_EpochEndOffsetBuilder()
-                .partition(asked.partition())
+                .partition(requested.partition())
                 .errorCode(error.code())
                 .leaderEpoch(end.leaderEpoch())
                 .endOffset(end.offset())
                 .build();
     }
 
-    private DeleteRecordsResponse delete(DeleteRecordsRequest request, Caller caller) {
+    private DeleteRecordsResponse delete(DeleteRecordsRequest request, MockRequestContext context) {
         return new DeleteRecordsResponseBuilder()
                 .topics(Duplicates.mergeTopics(
                                 request.topics(), DeleteRecordsTopic::name, DeleteRecordsTopic::partitions)
@@ -182,25 +187,26 @@ public final class OffsetLookup implements Behaviour {
                                 .partitions(
                                         Duplicates.keepLast(topic.getValue(), DeleteRecordsPartition::partitionIndex)
                                                 .stream()
-                                                .map(partition -> delete(topic.getKey(), partition, caller))
+                                                .map(partition -> delete(topic.getKey(), partition, context))
                                                 .toList())
                                 .build())
                         .toList())
                 .build();
     }
 
-    private DeleteRecordsPartitionResult delete(String topic, DeleteRecordsPartition asked, Caller caller) {
-        Optional<Partition> partition = find(topic, asked.partitionIndex());
-        KafkaError error = Topic.isInternal(topic) ? KafkaError.INVALID_TOPIC_EXCEPTION : check(partition, caller, -1);
+    private DeleteRecordsPartitionResult delete(
+            String topic, DeleteRecordsPartition requested, MockRequestContext context) {
+        Optional<Partition> partition = find(topic, requested.partitionIndex());
+        KafkaError error = Topic.isInternal(topic) ? KafkaError.INVALID_TOPIC_EXCEPTION : check(partition, context, -1);
         if (error == KafkaError.NONE && topics.find(topic).orElseThrow().isOnlyCompacted()) {
             error = KafkaError.POLICY_VIOLATION;
         }
         OptionalLong start = error == KafkaError.NONE
-                ? partition.orElseThrow().log().deleteBefore(asked.offset())
+                ? partition.orElseThrow().log().deleteBefore(requested.offset())
                 : OptionalLong.of(-1);
         partition.ifPresent(Partition::changed);
         return new DeleteRecordsResponse_DeleteRecordsPartitionResultBuilder()
-                .partitionIndex(asked.partitionIndex())
+                .partitionIndex(requested.partitionIndex())
                 .errorCode((start.isPresent() ? error : KafkaError.OFFSET_OUT_OF_RANGE).code())
                 .lowWatermark(start.orElse(-1))
                 .build();

@@ -6,7 +6,7 @@ import dev.wirecord.kafka.FetchResponse_AbortedTransactionBuilder;
 import dev.wirecord.kafka.FetchResponse_EpochEndOffsetBuilder;
 import dev.wirecord.kafka.FetchResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.log.FoundOffset;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Slice;
@@ -24,7 +24,7 @@ final class PartitionReader {
     private static final int FIRST_WITH_LEADERS = 16;
 
     private final Topics topics;
-    private final Caller caller;
+    private final MockRequestContext context;
     private final boolean isCommitted;
 
     /**
@@ -32,9 +32,9 @@ final class PartitionReader {
      *
      * @param isCommitted whether the isolation level is read_committed
      */
-    PartitionReader(Topics topics, Caller caller, boolean isCommitted) {
+    PartitionReader(Topics topics, MockRequestContext context, boolean isCommitted) {
         this.topics = topics;
-        this.caller = caller;
+        this.context = context;
         this.isCommitted = isCommitted;
     }
 
@@ -58,16 +58,16 @@ final class PartitionReader {
     }
 
     private KafkaError check(Partition partition, FetchTarget target) {
-        return partition.check(caller.broker(), target.partition().currentLeaderEpoch());
+        return partition.check(context.broker(), target.partition().currentLeaderEpoch());
     }
 
     /**
      * Reads a partition.
      *
-     * @param room the remaining capacity of the response, in bytes
+     * @param remainingBytes the remaining capacity of the response, in bytes
      * @param needsOne whether to return the first batch even if it exceeds the limit
      */
-    PartitionData read(FetchTarget target, int room, boolean needsOne) {
+    PartitionData read(FetchTarget target, int remainingBytes, boolean needsOne) {
         Optional<Partition> partition = find(target);
         if (partition.isEmpty()) {
             boolean isById = !Uuids.ZERO.equals(target.topicId())
@@ -84,12 +84,12 @@ final class PartitionReader {
         if (divergence.isPresent()) {
             return divergence.get();
         }
-        int most = Math.min(room, target.partition().partitionMaxBytes());
+        int most = Math.min(remainingBytes, target.partition().partitionMaxBytes());
         return partition
                 .get()
                 .log()
                 .read(target.partition().fetchOffset(), most, needsOne, isCommitted)
-                .map(slice -> answer(target, slice))
+                .map(slice -> toResponse(target, slice))
                 .orElseGet(() -> failure(target, KafkaError.OFFSET_OUT_OF_RANGE).build());
     }
 
@@ -120,7 +120,7 @@ final class PartitionReader {
 
     private PartitionData moved(FetchTarget target, Partition.Leader leader, KafkaError error) {
         FetchResponse_PartitionDataBuilder response = failure(target, error);
-        return caller.version() < FIRST_WITH_LEADERS || error == KafkaError.UNKNOWN_LEADER_EPOCH
+        return context.version() < FIRST_WITH_LEADERS || error == KafkaError.UNKNOWN_LEADER_EPOCH
                 ? response.build()
                 : response.currentLeader(new FetchResponse_LeaderIdAndEpochBuilder()
                                 .leaderId(leader.broker())
@@ -129,7 +129,7 @@ final class PartitionReader {
                         .build();
     }
 
-    private PartitionData answer(FetchTarget target, Slice slice) {
+    private PartitionData toResponse(FetchTarget target, Slice slice) {
         return new FetchResponse_PartitionDataBuilder()
                 .partitionIndex(target.partition().partition())
                 .highWatermark(slice.logEnd())

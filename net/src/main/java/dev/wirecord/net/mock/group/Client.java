@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock.group;
 
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 
 /**
  * The client of a group member.
@@ -11,8 +11,8 @@ import dev.wirecord.net.mock.Caller;
 public record Client(String id, String address) {
 
     /** Returns the client that sent a request. */
-    public static Client of(Caller caller) {
-        return new Client(caller.clientId(), caller.address());
+    public static Client of(MockRequestContext context) {
+        return new Client(context.clientId(), context.address());
     }
 
     /** Returns the client host, as group descriptions report it. */

@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock.group;
 
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,31 +34,31 @@ public interface Group {
      *
      * @param version the version of the request
      * @param partitions the partitions of the offsets
-     * @throws Refusal if the client may not commit now
+     * @throws ApiErrorException if the client may not commit now
      */
     void admitCommit(Identity client, boolean isTransactional, int version, Collection<TopicPartition> partitions);
 
     /**
      * Validates an offset fetch.
      *
-     * @throws Refusal if the client may not fetch offsets now
+     * @throws ApiErrorException if the client may not fetch offsets now
      */
     void admitFetch(Identity client);
 
     /**
      * Validates an offset deletion, which is allowed for topics without subscribers.
      *
-     * @throws Refusal if the subscriptions are unknown
+     * @throws ApiErrorException if the subscriptions are unknown
      */
     void admitOffsetDeletion();
 
     /** Renews the session of a member that has just committed offsets. */
-    void heard(String memberId);
+    void renewSession(String memberId);
 
     /**
      * Removes a member, identified by its member id or by its instance id alone.
      *
-     * @throws Refusal if there is no such member
+     * @throws ApiErrorException if there is no such member
      */
     void leave(String memberId, @Nullable String instanceId);
 

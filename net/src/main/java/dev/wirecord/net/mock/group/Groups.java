@@ -1,8 +1,8 @@
 package dev.wirecord.net.mock.group;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
-import dev.wirecord.net.mock.Refusal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,8 +63,8 @@ public final class Groups implements Timer {
      *
      * @param error the error that brokers return, which is fatal for clients of the new protocols
      */
-    public Refusal missing(String groupId, KafkaError error) {
-        return new Refusal(
+    public ApiErrorException missing(String groupId, KafkaError error) {
+        return new ApiErrorException(
                 hasForgotten(groupId) ? KafkaError.UNKNOWN_MEMBER_ID : error,
                 "group \"" + groupId + "\" does not exist or uses another group protocol");
     }

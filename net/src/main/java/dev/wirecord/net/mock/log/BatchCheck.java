@@ -3,7 +3,7 @@ package dev.wirecord.net.mock.log;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.error.MissingLibraryException;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.log.InvalidRecords.RecordError;
 import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
@@ -36,7 +36,7 @@ public final class BatchCheck {
             }
             return batch;
         } catch (CorruptBatchException e) {
-            throw new Refusal(KafkaError.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            throw new ApiErrorException(KafkaError.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -50,13 +50,13 @@ public final class BatchCheck {
     /** Validates a batch, and returns the largest timestamp of its records, which its header need not have. */
     static long require(RecordBatch batch, LogSettings settings, long now) {
         if (batch.sizeInBytes() > settings.maxMessageBytes()) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.MESSAGE_TOO_LARGE,
                     "batch size must be at most max.message.bytes (" + settings.maxMessageBytes() + "), but was "
                             + batch.sizeInBytes());
         }
         if (!batch.isChecksumValid()) {
-            throw new Refusal(KafkaError.CORRUPT_MESSAGE, "the batch is corrupt: CRC mismatch");
+            throw new ApiErrorException(KafkaError.CORRUPT_MESSAGE, "the batch is corrupt: CRC mismatch");
         }
         try {
             batch.requireValid();
@@ -99,7 +99,7 @@ public final class BatchCheck {
             return requireRecords(batch, settings, now);
         } catch (MissingLibraryException e) {
             if (error != null) {
-                throw new Refusal(KafkaError.INVALID_TIMESTAMP, error);
+                throw new ApiErrorException(KafkaError.INVALID_TIMESTAMP, error);
             }
             return max;
         }
@@ -136,7 +136,7 @@ public final class BatchCheck {
                 : null;
     }
 
-    private static Refusal invalid(String message) {
-        return new Refusal(KafkaError.INVALID_RECORD, message);
+    private static ApiErrorException invalid(String message) {
+        return new ApiErrorException(KafkaError.INVALID_RECORD, message);
     }
 }

@@ -1,11 +1,11 @@
 package dev.wirecord.net.mock.log;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.List;
 
 /** Rejects a batch because of individual records, which the response identifies (KIP-467). */
-public final class InvalidRecords extends Refusal {
+public final class InvalidRecords extends ApiErrorException {
 
     private static final long serialVersionUID = 1L;
 

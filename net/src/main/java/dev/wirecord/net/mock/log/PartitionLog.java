@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock.log;
 
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.record.ControlType;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
@@ -78,7 +78,7 @@ public final class PartitionLog {
      * Appends a producer's records, which must be exactly one batch.
      *
      * @param now the broker's time in epoch milliseconds
-     * @throws Refusal if a broker would reject the batch
+     * @throws ApiErrorException if a broker would reject the batch
      */
     public Append append(Records records, LogSettings settings, long now) {
         RecordBatch sent = BatchCheck.only(records);
@@ -121,7 +121,7 @@ public final class PartitionLog {
     /**
      * Ends a transaction with a marker, which takes one offset.
      *
-     * @throws Refusal if the producer is fenced by a newer epoch
+     * @throws ApiErrorException if the producer is fenced by a newer epoch
      */
     public void endTransaction(
             long producerId, short producerEpoch, boolean isCommitted, int coordinatorEpoch, long now) {

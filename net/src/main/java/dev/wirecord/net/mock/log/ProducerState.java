@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.log;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.record.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 final class ProducerState {
 
     /** The maximum number of in-flight batches of an idempotent producer. */
-    private static final int MOST_REMEMBERED = 5;
+    private static final int MAX_CACHED_BATCHES = 5;
 
     private final Deque<StoredBatch> last = new ArrayDeque<>();
     private short epoch = -1;
@@ -40,13 +40,13 @@ final class ProducerState {
         boolean isKnown = epoch >= 0;
         int expected = batch.producerEpoch() == epoch ? lastSequence + 1 & Integer.MAX_VALUE : 0;
         if (isKnown && batch.baseSequence() != expected) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "base sequence of producer " + batch.producerId() + " must be " + expected + ", but was "
                             + batch.baseSequence());
         }
         if (transactionStart.isPresent() && !batch.isTransactional()) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_TXN_STATE,
                     "producer " + batch.producerId()
                             + " has an ongoing transaction, so its batches must be transactional");
@@ -55,7 +55,7 @@ final class ProducerState {
 
     void requireEpoch(short newEpoch) {
         if (newEpoch < epoch) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_PRODUCER_EPOCH,
                     "producer epoch must be at least " + epoch + ", but was " + newEpoch);
         }
@@ -66,7 +66,7 @@ final class ProducerState {
         lastSequence = batch.lastSequence();
         lastTimestamp = stored.maxTimestamp();
         last.add(stored);
-        if (last.size() > MOST_REMEMBERED) {
+        if (last.size() > MAX_CACHED_BATCHES) {
             last.remove();
         }
         if (batch.isTransactional() && transactionStart.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.log;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.function.Consumer;
 
 /** Enforces the storage limit that all logs of a cluster share. */
@@ -40,7 +40,7 @@ public final class Storage {
                 warnings.accept(message);
             }
             // Producers keep retrying after a storage error, but report this one at once.
-            throw new Refusal(KafkaError.POLICY_VIOLATION, message);
+            throw new ApiErrorException(KafkaError.POLICY_VIOLATION, message);
         }
         used += bytes;
     }

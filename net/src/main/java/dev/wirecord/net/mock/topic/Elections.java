@@ -10,15 +10,15 @@ import dev.wirecord.kafka.ElectLeadersResponse.ReplicaElectionResult;
 import dev.wirecord.kafka.ElectLeadersResponseBuilder;
 import dev.wirecord.kafka.ElectLeadersResponse_PartitionResultBuilder;
 import dev.wirecord.kafka.ElectLeadersResponse_ReplicaElectionResultBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Handles ElectLeaders, which restores preferred leaders (KIP-183, KIP-460). */
-public final class Elections implements Behaviour {
+public final class Elections implements ApiHandler {
 
     private static final int PREFERRED = 0;
 
@@ -33,16 +33,16 @@ public final class Elections implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ElectLeadersRequest.class, this::elect);
+        apis.register(ElectLeadersRequest.class, this::elect);
     }
 
     @Override
     public void reset() {}
 
-    private ElectLeadersResponse elect(ElectLeadersRequest request, Caller caller) {
+    private ElectLeadersResponse elect(ElectLeadersRequest request, MockRequestContext context) {
         boolean wantsAll = request.topicPartitions() == null;
-        List<TopicPartitions> asked = wantsAll ? all() : request.topicPartitions();
-        List<ReplicaElectionResult> results = asked.stream()
+        List<TopicPartitions> requested = wantsAll ? all() : request.topicPartitions();
+        List<ReplicaElectionResult> results = requested.stream()
                 .map(topic -> new ElectLeadersResponse_ReplicaElectionResultBuilder()
                         .topic(topic.topic())
                         .partitionResult(topic.partitions().stream()

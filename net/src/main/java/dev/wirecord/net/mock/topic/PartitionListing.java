@@ -19,18 +19,18 @@ import dev.wirecord.kafka.DescribeProducersResponse_ProducerStateBuilder;
 import dev.wirecord.kafka.DescribeProducersResponse_TopicResponseBuilder;
 import dev.wirecord.kafka.ListPartitionReassignmentsRequest;
 import dev.wirecord.kafka.ListPartitionReassignmentsResponseBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.log.ActiveProducer;
 import java.util.List;
 import java.util.Optional;
 
 /** Describes the log directories, producers and reassignments of partitions. */
-public final class PartitionListing implements Behaviour {
+public final class PartitionListing implements ApiHandler {
 
     /** The log directory of every broker. */
-    public static final String FOLDER = "memory";
+    public static final String LOG_DIR = "memory";
 
     private final Topics topics;
 
@@ -41,12 +41,12 @@ public final class PartitionListing implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeLogDirsRequest.class, this::describeLogs)
-                .answer(DescribeProducersRequest.class, this::describeProducers)
+        apis.register(DescribeLogDirsRequest.class, this::describeLogs)
+                .register(DescribeProducersRequest.class, this::describeProducers)
                 // Reassignments complete at once, so none is ever in progress.
-                .answer(
+                .register(
                         ListPartitionReassignmentsRequest.class,
-                        (request, caller) -> new ListPartitionReassignmentsResponseBuilder()
+                        (request, context) -> new ListPartitionReassignmentsResponseBuilder()
                                 .errorMessage(null)
                                 .build());
     }
@@ -54,12 +54,12 @@ public final class PartitionListing implements Behaviour {
     @Override
     public void reset() {}
 
-    private DescribeLogDirsResponse describeLogs(DescribeLogDirsRequest request, Caller caller) {
+    private DescribeLogDirsResponse describeLogs(DescribeLogDirsRequest request, MockRequestContext context) {
         List<DescribeLogDirsTopic> found = topics.all().stream()
                 .map(topic -> new DescribeLogDirsResponse_DescribeLogDirsTopicBuilder()
                         .name(topic.name())
                         .partitions(topic.partitions().stream()
-                                .filter(partition -> partition.replicas().contains(caller.broker())
+                                .filter(partition -> partition.replicas().contains(context.broker())
                                         && isWanted(request, topic, partition))
                                 .map(partition -> new DescribeLogDirsResponse_DescribeLogDirsPartitionBuilder()
                                         .partitionIndex(partition.index())
@@ -71,37 +71,37 @@ public final class PartitionListing implements Behaviour {
                 .toList();
         return new DescribeLogDirsResponseBuilder()
                 .results(List.of(new DescribeLogDirsResponse_DescribeLogDirsResultBuilder()
-                        .logDir(FOLDER)
+                        .logDir(LOG_DIR)
                         .topics(found)
                         .build()))
                 .build();
     }
 
     private static boolean isWanted(DescribeLogDirsRequest request, Topic topic, Partition partition) {
-        List<DescribableLogDirTopic> asked = request.topics();
-        return asked == null
-                || asked.stream()
+        List<DescribableLogDirTopic> requested = request.topics();
+        return requested == null
+                || requested.stream()
                         .anyMatch(each -> each.topic().equals(topic.name())
                                 && each.partitions().contains(partition.index()));
     }
 
-    private DescribeProducersResponse describeProducers(DescribeProducersRequest request, Caller caller) {
+    private DescribeProducersResponse describeProducers(DescribeProducersRequest request, MockRequestContext context) {
         return new DescribeProducersResponseBuilder()
                 .topics(request.topics().stream()
                         .map(topic -> new DescribeProducersResponse_TopicResponseBuilder()
                                 .name(topic.name())
                                 .partitions(topic.partitionIndexes().stream()
-                                        .map(partition -> describeProducers(topic.name(), partition, caller))
+                                        .map(partition -> describeProducers(topic.name(), partition, context))
                                         .toList())
                                 .build())
                         .toList())
                 .build();
     }
 
-    private PartitionResponse describeProducers(String topic, int index, Caller caller) {
+    private PartitionResponse describeProducers(String topic, int index, MockRequestContext context) {
         Optional<Partition> partition = topics.find(topic).flatMap(found -> found.partition(index));
         KafkaError error = partition
-                .map(found -> found.check(caller.broker(), -1))
+                .map(found -> found.check(context.broker(), -1))
                 .orElse(
                         TopicNames.isValid(topic)
                                 ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION

@@ -1,8 +1,8 @@
 package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
-import dev.wirecord.net.mock.Refusal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -40,7 +40,7 @@ public final class Placement {
     /**
      * Assigns a new topic with the default replication factor.
      *
-     * @throws Refusal if the partition count is invalid
+     * @throws ApiErrorException if the partition count is invalid
      */
     public List<List<Integer>> spread(int count) {
         return spread(count, DEFAULT);
@@ -49,18 +49,19 @@ public final class Placement {
     /**
      * Assigns a new topic.
      *
-     * @throws Refusal if there are too few brokers, or the partition count is invalid
+     * @throws ApiErrorException if there are too few brokers, or the partition count is invalid
      */
     List<List<Integer>> spread(int count, int replicas) {
         int brokers = cluster.brokers().size();
         if (replicas == 0 || replicas < DEFAULT || replicas > brokers) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REPLICATION_FACTOR,
                     "replication factor must be from 1 to the number of brokers (" + brokers + "), but was "
                             + replicas);
         }
         if (count == 0 || count < DEFAULT) {
-            throw new Refusal(KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
+            throw new ApiErrorException(
+                    KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
         }
         return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }
@@ -78,7 +79,7 @@ public final class Placement {
     /**
      * Validates a manual assignment.
      *
-     * @throws Refusal if a broker does not exist, or occurs twice for one partition
+     * @throws ApiErrorException if a broker does not exist, or occurs twice for one partition
      */
     void require(List<List<Integer>> chosen) {
         for (List<Integer> replicas : chosen) {
@@ -87,7 +88,7 @@ public final class Placement {
                     && new HashSet<>(replicas).size() == replicas.size()
                     && replicas.size() == chosen.get(0).size();
             if (!isValid) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REPLICA_ASSIGNMENT,
                         "replicas must be distinct brokers of " + cluster.brokers()
                                 + ", equally many for each partition, but were " + replicas);

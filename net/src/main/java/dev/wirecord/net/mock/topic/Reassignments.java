@@ -13,14 +13,14 @@ import dev.wirecord.kafka.AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitio
 import dev.wirecord.kafka.AlterReplicaLogDirsResponseBuilder;
 import dev.wirecord.kafka.AlterReplicaLogDirsResponse_AlterReplicaLogDirPartitionResultBuilder;
 import dev.wirecord.kafka.AlterReplicaLogDirsResponse_AlterReplicaLogDirTopicResultBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.List;
 
 /** Reassigns partitions to other brokers (KIP-455) or log directories, which completes at once. */
-public final class Reassignments implements Behaviour {
+public final class Reassignments implements ApiHandler {
 
     private final Topics topics;
     private final Placement placement;
@@ -33,14 +33,15 @@ public final class Reassignments implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(AlterPartitionReassignmentsRequest.class, this::alter)
-                .answer(AlterReplicaLogDirsRequest.class, this::moveFolders);
+        apis.register(AlterPartitionReassignmentsRequest.class, this::alter)
+                .register(AlterReplicaLogDirsRequest.class, this::moveLogDirs);
     }
 
     @Override
     public void reset() {}
 
-    private AlterPartitionReassignmentsResponse alter(AlterPartitionReassignmentsRequest request, Caller caller) {
+    private AlterPartitionReassignmentsResponse alter(
+            AlterPartitionReassignmentsRequest request, MockRequestContext context) {
         return new AlterPartitionReassignmentsResponseBuilder()
                 .allowReplicationFactorChange(request.allowReplicationFactorChange())
                 .errorMessage(null)
@@ -55,7 +56,7 @@ public final class Reassignments implements Behaviour {
                                                             .errorMessage(null);
                                             try {
                                                 move(topic.name(), partition, request.allowReplicationFactorChange());
-                                            } catch (Refusal e) {
+                                            } catch (ApiErrorException e) {
                                                 result.errorCode(e.error().code())
                                                         .errorMessage(e.getMessage());
                                             }
@@ -67,15 +68,15 @@ public final class Reassignments implements Behaviour {
                 .build();
     }
 
-    private AlterReplicaLogDirsResponse moveFolders(AlterReplicaLogDirsRequest request, Caller caller) {
+    private AlterReplicaLogDirsResponse moveLogDirs(AlterReplicaLogDirsRequest request, MockRequestContext context) {
         return new AlterReplicaLogDirsResponseBuilder()
                 .results(request.dirs().stream()
-                        .flatMap(folder -> folder.topics().stream()
+                        .flatMap(logDir -> logDir.topics().stream()
                                 .map(topic -> new AlterReplicaLogDirsResponse_AlterReplicaLogDirTopicResultBuilder()
                                         .topicName(topic.name())
                                         .partitions(topic.partitions().stream()
                                                 .distinct()
-                                                .map(partition -> moveFolder(folder.path(), topic.name(), partition))
+                                                .map(partition -> moveLogDir(logDir.path(), topic.name(), partition))
                                                 .toList())
                                         .build()))
                         .toList())
@@ -83,8 +84,8 @@ public final class Reassignments implements Behaviour {
     }
 
     /** Handles a move between log directories, of which there is only one. */
-    private AlterReplicaLogDirPartitionResult moveFolder(String folder, String topic, int partition) {
-        KafkaError error = !folder.equals(PartitionListing.FOLDER)
+    private AlterReplicaLogDirPartitionResult moveLogDir(String logDir, String topic, int partition) {
+        KafkaError error = !logDir.equals(PartitionListing.LOG_DIR)
                 ? KafkaError.LOG_DIR_NOT_FOUND
                 : topics.find(topic)
                                 .flatMap(found -> found.partition(partition))
@@ -97,22 +98,24 @@ public final class Reassignments implements Behaviour {
                 .build();
     }
 
-    private void move(String topic, ReassignablePartition asked, boolean mayChangeCount) {
+    private void move(String topic, ReassignablePartition requested, boolean mayChangeCount) {
         Partition partition = topics.find(topic)
-                .flatMap(found -> found.partition(asked.partitionIndex()))
-                .orElseThrow(() -> new Refusal(
+                .flatMap(found -> found.partition(requested.partitionIndex()))
+                .orElseThrow(() -> new ApiErrorException(
                         KafkaError.UNKNOWN_TOPIC_OR_PARTITION,
-                        "partition " + topic + "-" + asked.partitionIndex() + " does not exist"));
-        if (asked.replicas() == null) {
-            throw new Refusal(KafkaError.NO_REASSIGNMENT_IN_PROGRESS, "the partition is not being reassigned");
+                        "partition " + topic + "-" + requested.partitionIndex() + " does not exist"));
+        if (requested.replicas() == null) {
+            throw new ApiErrorException(
+                    KafkaError.NO_REASSIGNMENT_IN_PROGRESS, "the partition is not being reassigned");
         }
-        placement.require(List.of(asked.replicas()));
-        if (!mayChangeCount && asked.replicas().size() != partition.replicas().size()) {
-            throw new Refusal(
+        placement.require(List.of(requested.replicas()));
+        if (!mayChangeCount
+                && requested.replicas().size() != partition.replicas().size()) {
+            throw new ApiErrorException(
                     KafkaError.INVALID_REPLICATION_FACTOR,
                     "replication factor must remain " + partition.replicas().size() + ", but was "
-                            + asked.replicas().size());
+                            + requested.replicas().size());
         }
-        topics.place(partition, asked.replicas());
+        topics.place(partition, requested.replicas());
     }
 }

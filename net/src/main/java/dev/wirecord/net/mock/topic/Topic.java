@@ -16,16 +16,16 @@ public final class Topic {
 
     private final String name;
     private final UUID id = UUID.randomUUID();
-    private Map<String, String> options;
+    private Map<String, String> configs;
     private Map<String, String> inherited;
     private LogSettings settings;
     private List<Partition> partitions;
 
-    Topic(String name, Map<String, String> options, Map<String, String> inherited, List<Partition> partitions) {
+    Topic(String name, Map<String, String> configs, Map<String, String> inherited, List<Partition> partitions) {
         this.name = name;
-        this.options = Map.copyOf(options);
+        this.configs = Map.copyOf(configs);
         this.inherited = inherited;
-        this.settings = settings(options, inherited);
+        this.settings = settings(configs, inherited);
         this.partitions = List.copyOf(partitions);
     }
 
@@ -47,26 +47,26 @@ public final class Topic {
     }
 
     /** Returns the config overrides. */
-    Map<String, String> options() {
-        return options;
+    Map<String, String> configs() {
+        return configs;
     }
 
     /** Replaces all config overrides. */
-    void configure(Map<String, String> newOptions) {
-        settings = settings(newOptions, inherited);
-        options = Map.copyOf(newOptions);
+    void configure(Map<String, String> newConfigs) {
+        settings = settings(newConfigs, inherited);
+        configs = Map.copyOf(newConfigs);
     }
 
     /** Replaces the broker defaults that apply to configs without an override. */
     void inherit(Map<String, String> newInherited) {
         inherited = newInherited;
-        settings = settings(options, newInherited);
+        settings = settings(configs, newInherited);
     }
 
     private static LogSettings settings(Map<String, String> own, Map<String, String> inherited) {
         Map<String, String> all = new HashMap<>(inherited);
         all.putAll(own);
-        return TopicOptions.settings(all);
+        return TopicConfigDefinitions.settings(all);
     }
 
     /** Returns the effective log configs. */
@@ -76,7 +76,7 @@ public final class Topic {
 
     /** Returns whether compaction is its only cleanup policy. */
     public boolean isOnlyCompacted() {
-        String policy = options.getOrDefault("cleanup.policy", inherited.getOrDefault("cleanup.policy", "delete"));
+        String policy = configs.getOrDefault("cleanup.policy", inherited.getOrDefault("cleanup.policy", "delete"));
         return settings.isCompacted() && !policy.contains("delete");
     }
 

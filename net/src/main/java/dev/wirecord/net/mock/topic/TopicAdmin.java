@@ -18,11 +18,11 @@ import dev.wirecord.kafka.CreateTopicsResponseBuilder;
 import dev.wirecord.kafka.CreateTopicsResponse_CreatableTopicConfigsBuilder;
 import dev.wirecord.kafka.CreateTopicsResponse_CreatableTopicResultBuilder;
 import dev.wirecord.kafka.DeleteTopicsRequest;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Duplicates;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.config.ResourceType;
 import dev.wirecord.net.mock.config.Setting;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Creates and deletes topics, and adds partitions to them. */
-public final class TopicAdmin implements Behaviour {
+public final class TopicAdmin implements ApiHandler {
 
     /** The most partitions that Kafka's controller creates for one request. */
     private static final int MAX_NEW_PARTITIONS = 10_000;
@@ -49,9 +49,9 @@ public final class TopicAdmin implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(CreateTopicsRequest.class, this::create)
-                .answer(DeleteTopicsRequest.class, (request, caller) -> TopicDeletion.delete(topics, request))
-                .answer(CreatePartitionsRequest.class, this::grow);
+        apis.register(CreateTopicsRequest.class, this::create)
+                .register(DeleteTopicsRequest.class, (request, context) -> TopicDeletion.delete(topics, request))
+                .register(CreatePartitionsRequest.class, this::grow);
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class TopicAdmin implements Behaviour {
         topics.all().forEach(topics::delete);
     }
 
-    private CreateTopicsResponse create(CreateTopicsRequest request, Caller caller) {
+    private CreateTopicsResponse create(CreateTopicsRequest request, MockRequestContext context) {
         Set<String> duplicates = Duplicates.keys(request.topics(), CreatableTopic::name);
         long partitions = request.topics().stream()
                 .mapToLong(topic ->
@@ -74,72 +74,74 @@ public final class TopicAdmin implements Behaviour {
 
     private static void requireUnique(String topic, Set<String> duplicates) {
         if (duplicates.contains(topic)) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "duplicate topic in the request: " + topic);
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, "duplicate topic in the request: " + topic);
         }
     }
 
     private static void requireWithinLimit(long partitions) {
         if (partitions > MAX_NEW_PARTITIONS) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.POLICY_VIOLATION,
                     "a request can create at most " + MAX_NEW_PARTITIONS + " partitions, but has " + partitions);
         }
     }
 
     private CreatableTopicResult create(
-            CreatableTopic asked, Set<String> duplicates, long requestedPartitions, boolean isTrial) {
+            CreatableTopic requested, Set<String> duplicates, long requestedPartitions, boolean isTrial) {
         CreateTopicsResponse_CreatableTopicResultBuilder result = new CreateTopicsResponse_CreatableTopicResultBuilder()
-                .name(asked.name())
+                .name(requested.name())
                 .errorMessage(null);
         try {
-            requireUnique(asked.name(), duplicates);
-            if (asked.name().equals(Topic.METADATA_LOG)) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, Topic.METADATA_LOG + " is reserved for the controllers");
+            requireUnique(requested.name(), duplicates);
+            if (requested.name().equals(Topic.METADATA_LOG)) {
+                throw new ApiErrorException(
+                        KafkaError.INVALID_REQUEST, Topic.METADATA_LOG + " is reserved for the controllers");
             }
             requireWithinLimit(requestedPartitions);
-            TopicNames.requireNew(asked.name(), topics);
-            if (topics.find(asked.name()).isPresent()) {
-                throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + asked.name() + "\" already exists");
+            TopicNames.requireNew(requested.name(), topics);
+            if (topics.find(requested.name()).isPresent()) {
+                throw new ApiErrorException(
+                        KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + requested.name() + "\" already exists");
             }
-            Map<String, String> options = options(asked);
-            List<List<Integer>> replicas = replicas(asked);
+            Map<String, String> configs = configs(requested);
+            List<List<Integer>> replicas = replicas(requested);
             result.topicId(
                     isTrial
                             ? UUID.randomUUID()
-                            : topics.create(asked.name(), replicas, options).id());
+                            : topics.create(requested.name(), replicas, configs).id());
             return result.numPartitions(replicas.size())
                     .replicationFactor((short) replicas.get(0).size())
-                    .configs(TopicOptions.ALL.all().stream()
-                            .map(option -> Setting.of(ResourceType.TOPIC, option, options, topics.ofBrokers()))
+                    .configs(TopicConfigDefinitions.ALL.all().stream()
+                            .map(definition -> Setting.of(ResourceType.TOPIC, definition, configs, topics.ofBrokers()))
                             .map(setting -> new CreateTopicsResponse_CreatableTopicConfigsBuilder()
-                                    .name(setting.option().name())
+                                    .name(setting.definition().name())
                                     .value(setting.value())
                                     .configSource(setting.source())
                                     .build())
                             .toList())
                     .build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code())
                     .errorMessage(e.getMessage())
                     .build();
         }
     }
 
-    private List<List<Integer>> replicas(CreatableTopic asked) {
-        if (asked.assignments().isEmpty()) {
-            return placement.spread(asked.numPartitions(), asked.replicationFactor());
+    private List<List<Integer>> replicas(CreatableTopic requested) {
+        if (requested.assignments().isEmpty()) {
+            return placement.spread(requested.numPartitions(), requested.replicationFactor());
         }
-        if (asked.numPartitions() != Placement.DEFAULT || asked.replicationFactor() != Placement.DEFAULT) {
-            throw new Refusal(
+        if (requested.numPartitions() != Placement.DEFAULT || requested.replicationFactor() != Placement.DEFAULT) {
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST,
                     "the partition count and replication factor must be -1 if replicas are assigned manually");
         }
-        List<CreatableReplicaAssignment> ordered = asked.assignments().stream()
+        List<CreatableReplicaAssignment> ordered = requested.assignments().stream()
                 .sorted(Comparator.comparingInt(CreatableReplicaAssignment::partitionIndex))
                 .toList();
         for (int index = 0; index < ordered.size(); index++) {
             if (ordered.get(index).partitionIndex() != index) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REPLICA_ASSIGNMENT, "partition indexes must be consecutive and start at 0");
             }
         }
@@ -149,19 +151,19 @@ public final class TopicAdmin implements Behaviour {
         return chosen;
     }
 
-    private static Map<String, String> options(CreatableTopic asked) {
-        Map<String, String> options = new HashMap<>();
-        for (CreatableTopicConfig config : asked.configs()) {
+    private static Map<String, String> configs(CreatableTopic requested) {
+        Map<String, String> configs = new HashMap<>();
+        for (CreatableTopicConfig config : requested.configs()) {
             if (config.value() == null) {
-                throw new Refusal(KafkaError.INVALID_CONFIG, config.name() + " must have a value");
+                throw new ApiErrorException(KafkaError.INVALID_CONFIG, config.name() + " must have a value");
             }
-            options.put(config.name(), config.value());
+            configs.put(config.name(), config.value());
         }
-        TopicOptions.settings(options);
-        return options;
+        TopicConfigDefinitions.settings(configs);
+        return configs;
     }
 
-    private CreatePartitionsResponse grow(CreatePartitionsRequest request, Caller caller) {
+    private CreatePartitionsResponse grow(CreatePartitionsRequest request, MockRequestContext context) {
         Set<String> duplicates = Duplicates.keys(request.topics(), CreatePartitionsTopic::name);
         return new CreatePartitionsResponseBuilder()
                 .results(Duplicates.keepLast(request.topics(), CreatePartitionsTopic::name).stream()
@@ -170,42 +172,43 @@ public final class TopicAdmin implements Behaviour {
                 .build();
     }
 
-    private CreatePartitionsTopicResult grow(CreatePartitionsTopic asked, Set<String> duplicates, boolean isTrial) {
+    private CreatePartitionsTopicResult grow(CreatePartitionsTopic requested, Set<String> duplicates, boolean isTrial) {
         CreatePartitionsResponse_CreatePartitionsTopicResultBuilder result =
-                new CreatePartitionsResponse_CreatePartitionsTopicResultBuilder().name(asked.name());
+                new CreatePartitionsResponse_CreatePartitionsTopicResultBuilder().name(requested.name());
         try {
-            requireUnique(asked.name(), duplicates);
-            Topic topic = topics.find(asked.name())
-                    .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
-            List<List<Integer>> replicas = newReplicas(topic, asked);
+            requireUnique(requested.name(), duplicates);
+            Topic topic = topics.find(requested.name())
+                    .orElseThrow(() ->
+                            new ApiErrorException(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
+            List<List<Integer>> replicas = newReplicas(topic, requested);
             if (!isTrial) {
                 topics.grow(topic, replicas);
             }
             return result.build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code())
                     .errorMessage(e.getMessage())
                     .build();
         }
     }
 
-    private List<List<Integer>> newReplicas(Topic topic, CreatePartitionsTopic asked) {
+    private List<List<Integer>> newReplicas(Topic topic, CreatePartitionsTopic requested) {
         int before = topic.partitions().size();
-        int more = Math.max(0, asked.count()) - before;
+        int more = Math.max(0, requested.count()) - before;
         if (more <= 0) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_PARTITIONS, "partition count must be greater than the current " + before);
         }
         requireWithinLimit(more);
-        if (asked.assignments() == null) {
+        if (requested.assignments() == null) {
             return placement.spread(
                     before, more, topic.partitions().get(0).replicas().size());
         }
-        List<List<Integer>> chosen = asked.assignments().stream()
+        List<List<Integer>> chosen = requested.assignments().stream()
                 .map(CreatePartitionsAssignment::brokerIds)
                 .toList();
         if (chosen.size() != more) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REPLICA_ASSIGNMENT,
                     "the number of assignments must equal the number of new partitions (" + more + "), but was "
                             + chosen.size());

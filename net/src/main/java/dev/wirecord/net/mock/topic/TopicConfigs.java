@@ -1,11 +1,11 @@
 package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.config.BrokerDefaults;
+import dev.wirecord.net.mock.config.ConfigDefinitions;
 import dev.wirecord.net.mock.config.Configured;
-import dev.wirecord.net.mock.config.Options;
 import dev.wirecord.net.mock.config.ResourceType;
 import java.util.Collection;
 import java.util.Map;
@@ -26,8 +26,8 @@ public final class TopicConfigs implements Configured {
     }
 
     @Override
-    public Options options() {
-        return TopicOptions.ALL;
+    public ConfigDefinitions definitions() {
+        return TopicConfigDefinitions.ALL;
     }
 
     @Override
@@ -37,15 +37,16 @@ public final class TopicConfigs implements Configured {
 
     private Topic require(String name) {
         if (!TopicNames.isValid(name)) {
-            throw new Refusal(KafkaError.INVALID_TOPIC_EXCEPTION, "invalid topic name \"" + name + "\"");
+            throw new ApiErrorException(KafkaError.INVALID_TOPIC_EXCEPTION, "invalid topic name \"" + name + "\"");
         }
         return topics.find(name)
-                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
+                .orElseThrow(
+                        () -> new ApiErrorException(KafkaError.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
     }
 
     @Override
-    public Map<String, String> values(String name, Caller caller) {
-        return require(name).options();
+    public Map<String, String> values(String name, MockRequestContext context) {
+        return require(name).configs();
     }
 
     @Override
@@ -54,9 +55,9 @@ public final class TopicConfigs implements Configured {
     }
 
     @Override
-    public void configure(String name, Map<String, String> values, boolean isTrial, Caller caller) {
+    public void configure(String name, Map<String, String> values, boolean isTrial, MockRequestContext context) {
         Topic topic = require(name);
-        TopicOptions.settings(values);
+        TopicConfigDefinitions.settings(values);
         if (!isTrial) {
             topic.configure(values);
         }

@@ -16,21 +16,21 @@ import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponsePartitionBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseTopicBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Duplicates;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.Operations;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.type.Uuids;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes brokers and topics to clients, and auto-creates topics. */
-public final class TopicMetadata implements Behaviour {
+public final class TopicMetadata implements ApiHandler {
 
     private static final int FIRST_WITH_TOPIC_IDS = 12;
     private static final byte BROKER_ENDPOINT = 1;
@@ -56,7 +56,7 @@ public final class TopicMetadata implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(MetadataRequest.class, this::describe).answer(DescribeClusterRequest.class, this::describe);
+        apis.register(MetadataRequest.class, this::describe).register(DescribeClusterRequest.class, this::describe);
     }
 
     @Override
@@ -72,12 +72,12 @@ public final class TopicMetadata implements Behaviour {
         topics.elect();
     }
 
-    private MetadataResponse describe(MetadataRequest request, Caller caller) {
+    private MetadataResponse describe(MetadataRequest request, MockRequestContext context) {
         boolean wantsAll = request.topics() == null
-                || (caller.version() == 0 && request.topics().isEmpty());
+                || (context.version() == 0 && request.topics().isEmpty());
         Stream<MetadataResponseTopic> found = wantsAll
                 ? topics.all().stream().map(topic -> describe(topic, request))
-                : requested(request, caller).stream().map(topic -> describe(topic, request));
+                : requested(request, context).stream().map(topic -> describe(topic, request));
         List<MetadataResponseTopic> described = found.toList();
         if (delaysAutoCreation && request.allowAutoTopicCreation()) {
             described.stream()
@@ -89,13 +89,13 @@ public final class TopicMetadata implements Behaviour {
                 .controllerId(controller())
                 .brokers(cluster.running().stream().map(TopicMetadata::broker).toList())
                 .topics(
-                        caller.version() == 0
+                        context.version() == 0
                                 ? described.stream()
                                         .map(TopicMetadata::withoutOfflineReplicas)
                                         .toList()
                                 : described)
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_ASKED)
+                        request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_REQUESTED)
                 .build();
     }
 
@@ -130,12 +130,12 @@ public final class TopicMetadata implements Behaviour {
     }
 
     /** Returns each requested topic once. If any has an id, Kafka ignores those with only a name. */
-    private static List<MetadataRequestTopic> requested(MetadataRequest request, Caller caller) {
+    private static List<MetadataRequestTopic> requested(MetadataRequest request, MockRequestContext context) {
         List<MetadataRequestTopic> byId =
                 request.topics().stream().filter(TopicMetadata::hasId).toList();
-        if (caller.version() < FIRST_WITH_TOPIC_IDS
+        if (context.version() < FIRST_WITH_TOPIC_IDS
                 && (!byId.isEmpty() || request.topics().stream().anyMatch(topic -> topic.name() == null))) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST, "this Metadata version requires topic names instead of topic ids");
         }
         return byId.isEmpty()
@@ -147,22 +147,22 @@ public final class TopicMetadata implements Behaviour {
         return !Uuids.ZERO.equals(topic.topicId());
     }
 
-    private MetadataResponseTopic describe(MetadataRequestTopic asked, MetadataRequest request) {
-        if (hasId(asked)) {
-            return topics.find(asked.topicId())
+    private MetadataResponseTopic describe(MetadataRequestTopic requested, MetadataRequest request) {
+        if (hasId(requested)) {
+            return topics.find(requested.topicId())
                     .map(topic -> describe(topic, request))
                     .orElseGet(() -> new MetadataResponse_MetadataResponseTopicBuilder()
                             .errorCode(KafkaError.UNKNOWN_TOPIC_ID.code())
                             .name(null)
-                            .topicId(asked.topicId())
+                            .topicId(requested.topicId())
                             .build());
         }
-        return find(asked.name(), request.allowAutoTopicCreation() && !delaysAutoCreation)
+        return find(requested.name(), request.allowAutoTopicCreation() && !delaysAutoCreation)
                 .map(topic -> describe(topic, request))
                 .orElseGet(() -> new MetadataResponse_MetadataResponseTopicBuilder()
-                        .errorCode(missing(asked.name()).code())
-                        .name(asked.name())
-                        .isInternal(Topic.isInternal(asked.name()))
+                        .errorCode(missing(requested.name()).code())
+                        .name(requested.name())
+                        .isInternal(Topic.isInternal(requested.name()))
                         .topicAuthorizedOperations(operations(request))
                         .build());
     }
@@ -189,7 +189,7 @@ public final class TopicMetadata implements Behaviour {
     }
 
     private static int operations(MetadataRequest request) {
-        return request.includeTopicAuthorizedOperations() ? Operations.ON_TOPIC : Operations.NOT_ASKED;
+        return request.includeTopicAuthorizedOperations() ? Operations.ON_TOPIC : Operations.NOT_REQUESTED;
     }
 
     private MetadataResponsePartition describe(Partition partition) {
@@ -209,9 +209,9 @@ public final class TopicMetadata implements Behaviour {
                 .build();
     }
 
-    private DescribeClusterResponse describe(DescribeClusterRequest request, Caller caller) {
+    private DescribeClusterResponse describe(DescribeClusterRequest request, MockRequestContext context) {
         if (request.endpointType() != BROKER_ENDPOINT) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     request.endpointType() == CONTROLLER_ENDPOINT
                             ? KafkaError.MISMATCHED_ENDPOINT_TYPE
                             : KafkaError.UNSUPPORTED_ENDPOINT_TYPE,
@@ -224,7 +224,7 @@ public final class TopicMetadata implements Behaviour {
                         .map(TopicMetadata::clusterBroker)
                         .toList())
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_ASKED)
+                        request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_REQUESTED)
                 .build();
     }
 

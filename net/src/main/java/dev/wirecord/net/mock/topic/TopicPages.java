@@ -10,21 +10,21 @@ import dev.wirecord.kafka.DescribeTopicPartitionsResponseBuilder;
 import dev.wirecord.kafka.DescribeTopicPartitionsResponse_CursorBuilder;
 import dev.wirecord.kafka.DescribeTopicPartitionsResponse_DescribeTopicPartitionsResponsePartitionBuilder;
 import dev.wirecord.kafka.DescribeTopicPartitionsResponse_DescribeTopicPartitionsResponseTopicBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Operations;
-import dev.wirecord.net.mock.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Handles DescribeTopicPartitions, which pages through topics by name (KIP-966). */
-public final class TopicPages implements Behaviour {
+public final class TopicPages implements ApiHandler {
 
     /** The brokers' default of max.request.partition.size.limit. */
-    private static final int MOST_PARTITIONS = 2000;
+    private static final int MAX_PARTITIONS = 2000;
 
     private final Cluster cluster;
     private final Topics topics;
@@ -37,40 +37,44 @@ public final class TopicPages implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeTopicPartitionsRequest.class, this::describe);
+        apis.register(DescribeTopicPartitionsRequest.class, this::describe);
     }
 
     @Override
     public void reset() {}
 
-    private DescribeTopicPartitionsResponse describe(DescribeTopicPartitionsRequest request, Caller caller) {
+    private DescribeTopicPartitionsResponse describe(
+            DescribeTopicPartitionsRequest request, MockRequestContext context) {
         boolean hasCursor = request.cursor() != null;
         String first = hasCursor ? request.cursor().topicName() : "";
         if (hasCursor && request.cursor().partitionIndex() < 0) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "the cursor's partition index must not be negative");
+            throw new ApiErrorException(
+                    KafkaError.INVALID_REQUEST, "the cursor's partition index must not be negative");
         }
         if (hasCursor
                 && !request.topics().isEmpty()
                 && request.topics().stream().noneMatch(topic -> topic.name().equals(first))) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "the cursor's topic must be one of the requested topics");
+            throw new ApiErrorException(
+                    KafkaError.INVALID_REQUEST, "the cursor's topic must be one of the requested topics");
         }
-        Stream<String> asked = request.topics().isEmpty()
+        Stream<String> requested = request.topics().isEmpty()
                 ? topics.all().stream().map(Topic::name)
                 : request.topics().stream().map(TopicRequest::name);
         List<DescribeTopicPartitionsResponseTopic> described = new ArrayList<>();
         DescribeTopicPartitionsResponseBuilder response = new DescribeTopicPartitionsResponseBuilder();
-        int room = Math.max(1, Math.min(request.responsePartitionLimit(), MOST_PARTITIONS));
-        for (String name : asked.filter(each -> each.compareTo(first) >= 0)
+        int remainingBytes = Math.max(1, Math.min(request.responsePartitionLimit(), MAX_PARTITIONS));
+        for (String name : requested
+                .filter(each -> each.compareTo(first) >= 0)
                 .distinct()
                 .sorted()
                 .toList()) {
             int from = hasCursor && name.equals(first) ? request.cursor().partitionIndex() : 0;
             int count =
                     topics.find(name).map(topic -> topic.partitions().size()).orElse(0);
-            int end = Math.min(count, from + room);
-            if (room > 0) {
+            int end = Math.min(count, from + remainingBytes);
+            if (remainingBytes > 0) {
                 described.add(describe(name, from, end));
-                room -= Math.max(0, end - from);
+                remainingBytes -= Math.max(0, end - from);
             }
             if (end < count) {
                 response.nextCursor(new DescribeTopicPartitionsResponse_CursorBuilder()

@@ -1,8 +1,8 @@
 package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.config.BrokerDefaults;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Storage;
@@ -54,7 +54,7 @@ public final class Topics {
     /** Sets the broker defaults, which apply to all topics without an override. */
     public void inherit(BrokerDefaults newOfBrokers) {
         ofBrokers = newOfBrokers;
-        Map<String, String> inherited = TopicOptions.inherited(ofBrokers);
+        Map<String, String> inherited = TopicConfigDefinitions.inherited(ofBrokers);
         byName.values().forEach(topic -> topic.inherit(inherited));
     }
 
@@ -67,18 +67,18 @@ public final class Topics {
      * Creates a topic.
      *
      * @param replicas the replicas of each partition, preferred leader first
-     * @param options the config overrides
-     * @throws Refusal if the topic already exists, or a config is invalid
+     * @param configs the config overrides
+     * @throws ApiErrorException if the topic already exists, or a config is invalid
      */
-    public Topic create(String name, List<List<Integer>> replicas, Map<String, String> options) {
+    public Topic create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
         TopicNames.requireNew(name, this);
-        return add(name, replicas, options);
+        return add(name, replicas, configs);
     }
 
-    private Topic add(String name, List<List<Integer>> replicas, Map<String, String> options) {
-        Topic topic = new Topic(name, options, TopicOptions.inherited(ofBrokers()), partitions(0, replicas));
+    private Topic add(String name, List<List<Integer>> replicas, Map<String, String> configs) {
+        Topic topic = new Topic(name, configs, TopicConfigDefinitions.inherited(ofBrokers()), partitions(0, replicas));
         if (byName.containsKey(name)) {
-            throw new Refusal(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + name + "\" already exists");
+            throw new ApiErrorException(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + name + "\" already exists");
         }
         byName.put(name, topic);
         byId.put(topic.id(), topic);

@@ -21,18 +21,18 @@ import dev.wirecord.kafka.EndTxnResponseBuilder;
 import dev.wirecord.kafka.InitProducerIdRequest;
 import dev.wirecord.kafka.InitProducerIdResponse;
 import dev.wirecord.kafka.InitProducerIdResponseBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 
 /** Assigns ids to idempotent producers, and begins and ends transactions. */
-public final class TransactionCoordinator implements Behaviour {
+public final class TransactionCoordinator implements ApiHandler {
 
     private static final int FIRST_THAT_BUMPS_EPOCHS = 5;
     private static final int FIRST_WITH_MANY = 4;
@@ -54,10 +54,10 @@ public final class TransactionCoordinator implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(InitProducerIdRequest.class, this::init)
-                .answer(AddPartitionsToTxnRequest.class, this::addPartitions)
-                .answer(AddOffsetsToTxnRequest.class, this::addOffsets)
-                .answer(EndTxnRequest.class, this::end);
+        apis.register(InitProducerIdRequest.class, this::init)
+                .register(AddPartitionsToTxnRequest.class, this::addPartitions)
+                .register(AddOffsetsToTxnRequest.class, this::addOffsets)
+                .register(EndTxnRequest.class, this::end);
     }
 
     @Override
@@ -65,34 +65,34 @@ public final class TransactionCoordinator implements Behaviour {
         transactions.clear();
     }
 
-    private KafkaError check(Caller caller, String transactionalId) {
+    private KafkaError check(MockRequestContext context, String transactionalId) {
         if (transactionalId.isEmpty()) {
             return KafkaError.INVALID_REQUEST;
         }
-        return cluster.isCoordinator(caller.broker(), Coordination.TRANSACTION, transactionalId)
+        return cluster.isCoordinator(context.broker(), Coordination.TRANSACTION, transactionalId)
                 ? KafkaError.NONE
                 : KafkaError.NOT_COORDINATOR;
     }
 
-    private InitProducerIdResponse init(InitProducerIdRequest request, Caller caller) {
+    private InitProducerIdResponse init(InitProducerIdRequest request, MockRequestContext context) {
         String id = request.transactionalId();
         if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
-            return initFailure(KafkaError.INVALID_REQUEST, caller);
+            return initFailure(KafkaError.INVALID_REQUEST, context);
         }
         if (id == null) {
             return new InitProducerIdResponseBuilder()
                     .producerId(transactions.newProducerId())
                     .build();
         }
-        KafkaError error = check(caller, id);
+        KafkaError error = check(context, id);
         if (error == KafkaError.NONE) {
-            error = checkOptions(request);
+            error = checkConfigs(request);
         }
         if (error == KafkaError.NONE) {
             error = initTransactional(transactions.findOrCreate(id), request);
         }
         if (error != KafkaError.NONE) {
-            return initFailure(error, caller);
+            return initFailure(error, context);
         }
         Transaction transaction = transactions.findOrCreate(id);
         return new InitProducerIdResponseBuilder()
@@ -101,20 +101,20 @@ public final class TransactionCoordinator implements Behaviour {
                 .build();
     }
 
-    private static InitProducerIdResponse initFailure(KafkaError error, Caller caller) {
+    private static InitProducerIdResponse initFailure(KafkaError error, MockRequestContext context) {
         return new InitProducerIdResponseBuilder()
-                .errorCode(VersionedErrors.ofCoordinator(error, caller.version() >= FIRST_INIT_WITH_PRODUCER_FENCED)
+                .errorCode(VersionedErrors.ofCoordinator(error, context.version() >= FIRST_INIT_WITH_PRODUCER_FENCED)
                         .code())
                 .producerEpoch((short) -1)
                 .build();
     }
 
-    private static short code(KafkaError error, Caller caller) {
-        return VersionedErrors.ofCoordinator(error, caller.version() >= FIRST_WITH_PRODUCER_FENCED)
+    private static short code(KafkaError error, MockRequestContext context) {
+        return VersionedErrors.ofCoordinator(error, context.version() >= FIRST_WITH_PRODUCER_FENCED)
                 .code();
     }
 
-    private KafkaError checkOptions(InitProducerIdRequest request) {
+    private KafkaError checkConfigs(InitProducerIdRequest request) {
         if (request.transactionTimeoutMs() <= 0 || request.transactionTimeoutMs() > maxTimeoutMs) {
             return KafkaError.INVALID_TRANSACTION_TIMEOUT;
         }
@@ -135,13 +135,13 @@ public final class TransactionCoordinator implements Behaviour {
         return KafkaError.CONCURRENT_TRANSACTIONS;
     }
 
-    private AddPartitionsToTxnResponse addPartitions(AddPartitionsToTxnRequest request, Caller caller) {
-        if (caller.version() >= FIRST_WITH_MANY) {
+    private AddPartitionsToTxnResponse addPartitions(AddPartitionsToTxnRequest request, MockRequestContext context) {
+        if (context.version() >= FIRST_WITH_MANY) {
             return new AddPartitionsToTxnResponseBuilder()
                     .resultsByTransaction(request.transactions().stream()
                             .map(transaction -> new AddPartitionsToTxnResponse_AddPartitionsToTxnResultBuilder()
                                     .transactionalId(transaction.transactionalId())
-                                    .topicResults(add(transaction, caller))
+                                    .topicResults(add(transaction, context))
                                     .build())
                             .toList())
                     .build();
@@ -153,19 +153,20 @@ public final class TransactionCoordinator implements Behaviour {
                 .topics(request.v3AndBelowTopics())
                 .build();
         return new AddPartitionsToTxnResponseBuilder()
-                .resultsByTopicV3AndBelow(add(only, caller))
+                .resultsByTopicV3AndBelow(add(only, context))
                 .build();
     }
 
-    private List<AddPartitionsToTxnTopicResult> add(AddPartitionsToTxnTransaction asked, Caller caller) {
-        boolean allExist = asked.topics().stream()
+    private List<AddPartitionsToTxnTopicResult> add(
+            AddPartitionsToTxnTransaction requested, MockRequestContext context) {
+        boolean allExist = requested.topics().stream()
                 .allMatch(topic -> topic.partitions().stream().allMatch(partition -> exists(topic.name(), partition)));
-        KafkaError error = check(caller, asked.transactionalId());
-        return asked.topics().stream()
+        KafkaError error = check(context, requested.transactionalId());
+        return requested.topics().stream()
                 .map(topic -> new AddPartitionsToTxnResponse_AddPartitionsToTxnTopicResultBuilder()
                         .name(topic.name())
                         .resultsByPartition(topic.partitions().stream()
-                                .map(partition -> add(asked, topic, partition, error, allExist, caller))
+                                .map(partition -> add(requested, topic, partition, error, allExist, context))
                                 .toList())
                         .build())
                 .toList();
@@ -176,12 +177,12 @@ public final class TransactionCoordinator implements Behaviour {
     }
 
     private AddPartitionsToTxnPartitionResult add(
-            AddPartitionsToTxnTransaction asked,
+            AddPartitionsToTxnTransaction requested,
             AddPartitionsToTxnTopic topic,
             int partition,
             KafkaError general,
             boolean allExist,
-            Caller caller) {
+            MockRequestContext context) {
         KafkaError error = general;
         if (error == KafkaError.NONE && !allExist) {
             error = exists(topic.name(), partition)
@@ -190,52 +191,52 @@ public final class TransactionCoordinator implements Behaviour {
         }
         if (error == KafkaError.NONE) {
             error = transactions.admit(
-                    asked.transactionalId(),
-                    asked.producerId(),
-                    asked.producerEpoch(),
+                    requested.transactionalId(),
+                    requested.producerId(),
+                    requested.producerEpoch(),
                     topic.name(),
                     partition,
-                    !asked.verifyOnly());
+                    !requested.verifyOnly());
         }
         return new AddPartitionsToTxnResponse_AddPartitionsToTxnPartitionResultBuilder()
                 .partitionIndex(partition)
-                .partitionErrorCode(code(error, caller))
+                .partitionErrorCode(code(error, context))
                 .build();
     }
 
-    private AddOffsetsToTxnResponse addOffsets(AddOffsetsToTxnRequest request, Caller caller) {
-        KafkaError error = check(caller, request.transactionalId());
+    private AddOffsetsToTxnResponse addOffsets(AddOffsetsToTxnRequest request, MockRequestContext context) {
+        KafkaError error = check(context, request.transactionalId());
         if (error == KafkaError.NONE) {
             error = transactions.admit(
                     request.transactionalId(), request.producerId(), request.producerEpoch(), request.groupId(), true);
         }
         return new AddOffsetsToTxnResponseBuilder()
-                .errorCode(code(error, caller))
+                .errorCode(code(error, context))
                 .build();
     }
 
-    private EndTxnResponse end(EndTxnRequest request, Caller caller) {
-        KafkaError error = check(caller, request.transactionalId());
+    private EndTxnResponse end(EndTxnRequest request, MockRequestContext context) {
+        KafkaError error = check(context, request.transactionalId());
         if (error != KafkaError.NONE) {
             return new EndTxnResponseBuilder().errorCode(error.code()).build();
         }
 
         return transactions
                 .find(request.transactionalId())
-                .map(transaction -> end(transaction, request, caller))
+                .map(transaction -> end(transaction, request, context))
                 .orElseGet(() -> new EndTxnResponseBuilder()
                         .errorCode(KafkaError.INVALID_PRODUCER_ID_MAPPING.code())
                         .build());
     }
 
-    private EndTxnResponse end(Transaction transaction, EndTxnRequest request, Caller caller) {
-        boolean bumpsEpochs = caller.version() >= FIRST_THAT_BUMPS_EPOCHS;
+    private EndTxnResponse end(Transaction transaction, EndTxnRequest request, MockRequestContext context) {
+        boolean bumpsEpochs = context.version() >= FIRST_THAT_BUMPS_EPOCHS;
         Transaction.Ending ending =
                 transaction.ending(request.producerId(), request.producerEpoch(), request.committed(), bumpsEpochs);
         if (ending.isDue()) {
             transactions.tell(transaction.end(request.committed(), bumpsEpochs));
         }
-        EndTxnResponseBuilder response = new EndTxnResponseBuilder().errorCode(code(ending.error(), caller));
+        EndTxnResponseBuilder response = new EndTxnResponseBuilder().errorCode(code(ending.error(), context));
         if (ending.error() == KafkaError.NONE) {
             response.producerId(transaction.producerId()).producerEpoch(transaction.epoch());
         }

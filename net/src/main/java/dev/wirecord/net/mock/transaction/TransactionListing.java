@@ -14,13 +14,13 @@ import dev.wirecord.kafka.ListTransactionsResponseBuilder;
 import dev.wirecord.kafka.ListTransactionsResponse_TransactionStateBuilder;
 import dev.wirecord.net.internal.re2j.Pattern;
 import dev.wirecord.net.internal.re2j.PatternSyntaxException;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Lists and describes transactions (KIP-664). */
-public final class TransactionListing implements Behaviour {
+public final class TransactionListing implements ApiHandler {
 
     private static final Set<String> STATES = Set.of(
             "Empty",
@@ -54,28 +54,28 @@ public final class TransactionListing implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeTransactionsRequest.class, this::describe)
-                .answer(ListTransactionsRequest.class, this::list);
+        apis.register(DescribeTransactionsRequest.class, this::describe)
+                .register(ListTransactionsRequest.class, this::list);
     }
 
     @Override
     public void reset() {}
 
-    private DescribeTransactionsResponse describe(DescribeTransactionsRequest request, Caller caller) {
+    private DescribeTransactionsResponse describe(DescribeTransactionsRequest request, MockRequestContext context) {
         return new DescribeTransactionsResponseBuilder()
                 .transactionStates(request.transactionalIds().stream()
-                        .map(id -> describe(id, caller))
+                        .map(id -> describe(id, context))
                         .toList())
                 .build();
     }
 
-    private TransactionState describe(String id, Caller caller) {
+    private TransactionState describe(String id, MockRequestContext context) {
         DescribeTransactionsResponse_TransactionStateBuilder state =
                 new DescribeTransactionsResponse_TransactionStateBuilder().transactionalId(id);
         if (id.isEmpty()) {
             return state.errorCode(KafkaError.INVALID_REQUEST.code()).build();
         }
-        if (!cluster.isCoordinator(caller.broker(), Coordination.TRANSACTION, id)) {
+        if (!cluster.isCoordinator(context.broker(), Coordination.TRANSACTION, id)) {
             return state.errorCode(KafkaError.NOT_COORDINATOR.code()).build();
         }
         return transactions
@@ -104,7 +104,7 @@ public final class TransactionListing implements Behaviour {
                 .toList();
     }
 
-    private ListTransactionsResponse list(ListTransactionsRequest request, Caller caller) {
+    private ListTransactionsResponse list(ListTransactionsRequest request, MockRequestContext context) {
         Optional<Pattern> ids = Optional.ofNullable(request.transactionalIdPattern())
                 .filter(pattern -> !pattern.isEmpty())
                 .map(TransactionListing::compile);
@@ -116,7 +116,7 @@ public final class TransactionListing implements Behaviour {
                 .transactionStates(transactions.ids().stream()
                         .filter(id -> ids.map(pattern -> pattern.matcher(id).matches())
                                 .orElse(true))
-                        .filter(id -> cluster.isCoordinator(caller.broker(), Coordination.TRANSACTION, id))
+                        .filter(id -> cluster.isCoordinator(context.broker(), Coordination.TRANSACTION, id))
                         .flatMap(id -> transactions
                                 .find(id)
                                 .filter(transaction -> isWanted(transaction, request))
@@ -134,7 +134,7 @@ public final class TransactionListing implements Behaviour {
         try {
             return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
-            throw new Refusal(KafkaError.INVALID_REGULAR_EXPRESSION, e.getDescription());
+            throw new ApiErrorException(KafkaError.INVALID_REGULAR_EXPRESSION, e.getDescription());
         }
     }
 

@@ -8,17 +8,17 @@ import dev.wirecord.kafka.WriteTxnMarkersResponseBuilder;
 import dev.wirecord.kafka.WriteTxnMarkersResponse_WritableTxnMarkerPartitionResultBuilder;
 import dev.wirecord.kafka.WriteTxnMarkersResponse_WritableTxnMarkerResultBuilder;
 import dev.wirecord.kafka.WriteTxnMarkersResponse_WritableTxnMarkerTopicResultBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.Optional;
 
 /** Handles WriteTxnMarkers, with which administrators abort a hanging transaction (KIP-664). */
-public final class TransactionMarkers implements Behaviour {
+public final class TransactionMarkers implements ApiHandler {
 
     private final Topics topics;
     private final Clock clock;
@@ -31,13 +31,13 @@ public final class TransactionMarkers implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(WriteTxnMarkersRequest.class, this::write);
+        apis.register(WriteTxnMarkersRequest.class, this::write);
     }
 
     @Override
     public void reset() {}
 
-    private WriteTxnMarkersResponse write(WriteTxnMarkersRequest request, Caller caller) {
+    private WriteTxnMarkersResponse write(WriteTxnMarkersRequest request, MockRequestContext context) {
         return new WriteTxnMarkersResponseBuilder()
                 .markers(request.markers().stream()
                         .map(marker -> new WriteTxnMarkersResponse_WritableTxnMarkerResultBuilder()
@@ -53,7 +53,7 @@ public final class TransactionMarkers implements Behaviour {
                                                                                         marker,
                                                                                         topic.name(),
                                                                                         partition,
-                                                                                        caller)
+                                                                                        context)
                                                                                 .code())
                                                                         .build())
                                                         .toList())
@@ -64,10 +64,10 @@ public final class TransactionMarkers implements Behaviour {
                 .build();
     }
 
-    private KafkaError write(WritableTxnMarker marker, String topic, int index, Caller caller) {
+    private KafkaError write(WritableTxnMarker marker, String topic, int index, MockRequestContext context) {
         Optional<Partition> partition = topics.find(topic).flatMap(found -> found.partition(index));
         KafkaError error =
-                partition.map(found -> found.check(caller.broker(), -1)).orElse(KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
+                partition.map(found -> found.check(context.broker(), -1)).orElse(KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
         if (error != KafkaError.NONE) {
             return error;
         }
@@ -89,7 +89,7 @@ public final class TransactionMarkers implements Behaviour {
                             clock.millis());
             partition.orElseThrow().changed();
             return KafkaError.NONE;
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return e.error();
         }
     }

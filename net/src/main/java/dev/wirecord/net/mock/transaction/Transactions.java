@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.transaction;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.OffsetTransactions;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
 import java.lang.System.Logger;
@@ -168,7 +168,7 @@ public final class Transactions implements OffsetTransactions {
                     .log()
                     .endTransaction(outcome.producerId(), outcome.epoch(), outcome.isCommitted(), 0, clock.millis());
             partition.changed();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             // Log handlers are user code.
             lock.runOutside(
                     () -> LOG.log(Level.WARNING, "a transaction did not end in partition " + partition.index(), e));

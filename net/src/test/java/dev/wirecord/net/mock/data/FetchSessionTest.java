@@ -75,13 +75,13 @@ class FetchSessionTest {
     @Test
     void answersHaveNewsAlone() {
         PartitionData empty = answer(KafkaError.NONE, 5, Records.EMPTY);
-        assertTrue(session.isNews(FIRST.key(), empty));
-        assertFalse(session.isNews(FIRST.key(), empty));
-        assertTrue(session.isNews(FIRST.key(), answer(KafkaError.NONE, 6, Records.EMPTY)));
+        assertTrue(session.hasChanged(FIRST.key(), empty));
+        assertFalse(session.hasChanged(FIRST.key(), empty));
+        assertTrue(session.hasChanged(FIRST.key(), answer(KafkaError.NONE, 6, Records.EMPTY)));
         PartitionData failed = answer(KafkaError.NOT_LEADER_OR_FOLLOWER, -1, Records.EMPTY);
-        assertTrue(session.isNews(FIRST.key(), failed));
-        assertTrue(session.isNews(FIRST.key(), failed));
-        assertTrue(session.isNews(FIRST.key(), answer(KafkaError.NONE, 6, Records.EMPTY)));
+        assertTrue(session.hasChanged(FIRST.key(), failed));
+        assertTrue(session.hasChanged(FIRST.key(), failed));
+        assertTrue(session.hasChanged(FIRST.key(), answer(KafkaError.NONE, 6, Records.EMPTY)));
     }
 
     @Test
@@ -89,7 +89,7 @@ class FetchSessionTest {
         Records records =
                 new RecordBatchBuilder().append(1, new byte[1], new byte[1]).build();
 
-        assertTrue(session.isNews(FIRST.key(), answer(KafkaError.NONE, 6, records)));
+        assertTrue(session.hasChanged(FIRST.key(), answer(KafkaError.NONE, 6, records)));
 
         assertEquals(List.of(SECOND, FIRST), session.targets());
     }

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 
 class AlarmTest {
 
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> renewSession = new ArrayList<>();
 
     @Test
     void ringsOnceAndForTheLastSettingOnly() throws Exception {
         ManualTimer timer = new ManualTimer();
         Alarm alarm = new Alarm(timer);
-        alarm.set(Duration.ofSeconds(1), () -> heard.add("first"));
-        alarm.set(Duration.ofSeconds(2), () -> heard.add("second"));
+        alarm.set(Duration.ofSeconds(1), () -> renewSession.add("first"));
+        alarm.set(Duration.ofSeconds(2), () -> renewSession.add("second"));
 
         timer.pass(Duration.ofSeconds(10));
 
-        assertEquals(List.of("second"), heard);
+        assertEquals(List.of("second"), renewSession);
     }
 
     @Test
@@ -31,11 +31,11 @@ class AlarmTest {
             running.add(task);
             return new CompletableFuture<>();
         });
-        alarm.set(Duration.ofSeconds(1), () -> heard.add("rings"));
+        alarm.set(Duration.ofSeconds(1), () -> renewSession.add("rings"));
         alarm.clear();
 
         running.forEach(Runnable::run);
 
-        assertEquals(List.of(), heard);
+        assertEquals(List.of(), renewSession);
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
@@ -49,12 +49,12 @@ class PartitionLogTest {
         return log.append(records, USUAL, 50).baseOffset();
     }
 
-    private KafkaError refusal(Records records) {
-        return assertThrows(Refusal.class, () -> append(records)).error();
+    private KafkaError rejection(Records records) {
+        return assertThrows(ApiErrorException.class, () -> append(records)).error();
     }
 
-    private KafkaError refusal(Records records, long now) {
-        return assertThrows(Refusal.class, () -> log.append(records, USUAL, now))
+    private KafkaError rejection(Records records, long now) {
+        return assertThrows(ApiErrorException.class, () -> log.append(records, USUAL, now))
                 .error();
     }
 
@@ -94,9 +94,9 @@ class PartitionLogTest {
     void aProducerLeavesNoGapAndDoesNotGoBack() {
         append(numbered(1, 0, 2));
 
-        assertEquals(KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER, refusal(numbered(1, 3, 1)));
-        assertEquals(KafkaError.INVALID_PRODUCER_EPOCH, refusal(numbered(0, 2, 1)));
-        assertEquals(KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER, refusal(numbered(2, 2, 1)));
+        assertEquals(KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER, rejection(numbered(1, 3, 1)));
+        assertEquals(KafkaError.INVALID_PRODUCER_EPOCH, rejection(numbered(0, 2, 1)));
+        assertEquals(KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER, rejection(numbered(2, 2, 1)));
         assertEquals(2, append(numbered(2, 0, 1)));
     }
 
@@ -127,13 +127,13 @@ class PartitionLogTest {
                 .put(batch(1, 1).buffer())
                 .flip());
 
-        assertEquals(KafkaError.CORRUPT_MESSAGE, refusal(Records.of(damaged)));
-        assertEquals(KafkaError.INVALID_RECORD, refusal(two));
-        assertEquals(KafkaError.INVALID_RECORD, refusal(Records.EMPTY));
-        assertEquals(KafkaError.INVALID_RECORD, refusal(batch(1, 0)));
-        assertEquals(KafkaError.MESSAGE_TOO_LARGE, refusal(batch(1, 200)));
-        assertEquals(KafkaError.INVALID_TIMESTAMP, refusal(batch(50 + 11, 1)));
-        assertEquals(KafkaError.INVALID_TIMESTAMP, refusal(batch(0, 1), 1001));
+        assertEquals(KafkaError.CORRUPT_MESSAGE, rejection(Records.of(damaged)));
+        assertEquals(KafkaError.INVALID_RECORD, rejection(two));
+        assertEquals(KafkaError.INVALID_RECORD, rejection(Records.EMPTY));
+        assertEquals(KafkaError.INVALID_RECORD, rejection(batch(1, 0)));
+        assertEquals(KafkaError.MESSAGE_TOO_LARGE, rejection(batch(1, 200)));
+        assertEquals(KafkaError.INVALID_TIMESTAMP, rejection(batch(50 + 11, 1)));
+        assertEquals(KafkaError.INVALID_TIMESTAMP, rejection(batch(0, 1), 1001));
     }
 
     @Test
@@ -141,7 +141,7 @@ class PartitionLogTest {
         while (storage.used() < 10_000 - 900) {
             append(batch(1, 90));
         }
-        Refusal full = assertThrows(Refusal.class, () -> {
+        ApiErrorException full = assertThrows(ApiErrorException.class, () -> {
             append(batch(1, 100));
             append(batch(1, 100));
         });

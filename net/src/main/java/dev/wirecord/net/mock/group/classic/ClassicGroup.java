@@ -7,8 +7,8 @@ import dev.wirecord.kafka.JoinGroupResponse;
 import dev.wirecord.kafka.JoinGroupResponseBuilder;
 import dev.wirecord.kafka.SyncGroupRequest;
 import dev.wirecord.kafka.SyncGroupResponse;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Group;
@@ -102,15 +102,15 @@ public final class ClassicGroup implements Group {
      * Handles the JoinGroup request of a new or existing member.
      *
      * @return the response, once all members have joined
-     * @throws Refusal if the client cannot join
+     * @throws ApiErrorException if the client cannot join
      */
-    public CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, Caller caller) {
+    public CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, MockRequestContext context) {
         requireSameProtocol(request);
         if (request.memberId().isEmpty()) {
-            return joinWithoutId(request, caller);
+            return joinWithoutId(request, context);
         }
         if (generations.wasExpected(request.memberId())) {
-            return generations.add(request.memberId(), request, caller);
+            return generations.add(request.memberId(), request, context);
         }
         return generations.rejoin(
                 roster.require(new Identity(request.memberId(), request.groupInstanceId(), generations.number())),
@@ -122,22 +122,22 @@ public final class ClassicGroup implements Group {
                 ? !request.protocolType().isEmpty() && !request.protocols().isEmpty()
                 : generations.protocolType().equals(request.protocolType()) && roster.understands(request);
         if (!isSame) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INCONSISTENT_GROUP_PROTOCOL,
                     "the member's protocols are incompatible with those of the group");
         }
     }
 
-    private CompletionStage<JoinGroupResponse> joinWithoutId(JoinGroupRequest request, Caller caller) {
+    private CompletionStage<JoinGroupResponse> joinWithoutId(JoinGroupRequest request, MockRequestContext context) {
         String instanceId = request.groupInstanceId();
-        String id = (instanceId == null ? caller.clientId() : instanceId) + "-" + UUID.randomUUID();
+        String id = (instanceId == null ? context.clientId() : instanceId) + "-" + UUID.randomUUID();
         if (instanceId != null) {
             return roster.findStatic(instanceId)
-                    .map(former -> generations.replace(former, id, request, caller))
-                    .orElseGet(() -> generations.add(id, request, caller));
+                    .map(former -> generations.replace(former, id, request, context))
+                    .orElseGet(() -> generations.add(id, request, context));
         }
-        if (caller.version() < FIRST_WITH_KNOWN_IDS) {
-            return generations.add(id, request, caller);
+        if (context.version() < FIRST_WITH_KNOWN_IDS) {
+            return generations.add(id, request, context);
         }
         generations.expect(id, Duration.ofMillis(request.sessionTimeoutMs()));
         return CompletableFuture.completedFuture(new JoinGroupResponseBuilder()
@@ -150,12 +150,12 @@ public final class ClassicGroup implements Group {
      * Handles a SyncGroup request.
      *
      * @return the response, once the leader has sent the assignments
-     * @throws Refusal if the client is not a member of this generation
+     * @throws ApiErrorException if the client is not a member of this generation
      */
     public CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request) {
         ClassicMember member = require(request);
         if (generations.state() == State.JOINING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
+            throw new ApiErrorException(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
         }
         return generations.sync(member, request.assignments());
     }
@@ -165,7 +165,7 @@ public final class ClassicGroup implements Group {
                 require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId()));
         if (contradicts(request.protocolType(), generations.protocolType())
                 || contradicts(request.protocolName(), generations.protocol())) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INCONSISTENT_GROUP_PROTOCOL,
                     "protocol type and name must match those of the generation");
         }
@@ -173,17 +173,17 @@ public final class ClassicGroup implements Group {
     }
 
     /** Accepts a missing protocol, which old versions and clients do not send. */
-    private static boolean contradicts(String said, String known) {
-        return said != null && !said.equals(known);
+    private static boolean contradicts(String sent, String known) {
+        return sent != null && !sent.equals(known);
     }
 
     private ClassicMember require(Identity client) {
         if (generations.state() == State.EMPTY) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group is empty");
+            throw new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "the group is empty");
         }
         ClassicMember member = roster.require(client);
         if (client.epoch() != generations.number()) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.ILLEGAL_GENERATION,
                     "generation id must be " + generations.number() + ", but was " + client.epoch());
         }
@@ -193,12 +193,13 @@ public final class ClassicGroup implements Group {
     /**
      * Handles a heartbeat.
      *
-     * @throws Refusal if the client is not a member of this generation, or must rejoin
+     * @throws ApiErrorException if the client is not a member of this generation, or must rejoin
      */
     public void heartbeat(HeartbeatRequest request) {
-        generations.heard(require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId())));
+        generations.renewSession(
+                require(new Identity(request.memberId(), request.groupInstanceId(), request.generationId())));
         if (generations.state() == State.JOINING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
+            throw new ApiErrorException(KafkaError.REBALANCE_IN_PROGRESS, "the group is preparing a rebalance");
         }
     }
 
@@ -210,10 +211,10 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public void heard(String memberId) {
+    public void renewSession(String memberId) {
         roster.find(memberId)
                 .filter(member -> generations.state() != State.SYNCING)
-                .ifPresent(generations::heard);
+                .ifPresent(generations::renewSession);
     }
 
     @Override
@@ -267,16 +268,16 @@ public final class ClassicGroup implements Group {
         if (isMember) {
             roster.require(client);
             if (client.epoch() != generations.number()) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.ILLEGAL_GENERATION,
                         "generation id must be " + generations.number() + ", but was " + client.epoch());
             }
         } else if (!isTransactional) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNKNOWN_MEMBER_ID, "only members can commit offsets while the group is not empty");
         }
         if (!isTransactional && generations.state() == State.SYNCING) {
-            throw new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the group is completing a rebalance");
+            throw new ApiErrorException(KafkaError.REBALANCE_IN_PROGRESS, "the group is completing a rebalance");
         }
     }
 
@@ -286,7 +287,7 @@ public final class ClassicGroup implements Group {
     @Override
     public void admitOffsetDeletion() {
         if (!isEmpty() && !ConsumerMetadata.isUsed(generations.protocolType())) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.NON_EMPTY_GROUP, "the group is not empty and does not use the consumer protocol type");
         }
     }

@@ -7,7 +7,7 @@ import dev.wirecord.kafka.JoinGroupResponse;
 import dev.wirecord.kafka.JoinGroupResponseBuilder;
 import dev.wirecord.kafka.SyncGroupResponse;
 import dev.wirecord.kafka.SyncGroupResponseBuilder;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Client;
@@ -37,10 +37,10 @@ final class ClassicMember {
     private @Nullable CompletableFuture<JoinGroupResponse> joining;
     private @Nullable CompletableFuture<SyncGroupResponse> syncing;
 
-    ClassicMember(String id, JoinGroupRequest request, Caller caller, Alarm session) {
+    ClassicMember(String id, JoinGroupRequest request, MockRequestContext context, Alarm session) {
         this.id = id;
         this.instanceId = request.groupInstanceId();
-        this.client = Client.of(caller);
+        this.client = Client.of(context);
         this.session = session;
     }
 
@@ -152,10 +152,10 @@ final class ClassicMember {
     void joined(JoinGroupResponse response) {
         isNew = false;
         owesSync = true;
-        answerJoin(response);
+        completeJoinResponse(response);
     }
 
-    private void answerJoin(JoinGroupResponse response) {
+    private void completeJoinResponse(JoinGroupResponse response) {
         CompletableFuture<JoinGroupResponse> waiting = joining;
         joining = null;
         if (waiting != null) {
@@ -164,7 +164,7 @@ final class ClassicMember {
     }
 
     void failJoin(KafkaError error) {
-        answerJoin(new JoinGroupResponseBuilder()
+        completeJoinResponse(new JoinGroupResponseBuilder()
                 .errorCode(error.code())
                 .memberId(id)
                 .build());

@@ -9,7 +9,7 @@ import dev.wirecord.kafka.JoinGroupResponse_JoinGroupResponseMemberBuilder;
 import dev.wirecord.kafka.SyncGroupRequest.SyncGroupRequestAssignment;
 import dev.wirecord.kafka.SyncGroupResponse;
 import dev.wirecord.kafka.SyncGroupResponseBuilder;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Timer;
@@ -105,9 +105,9 @@ final class Generations {
     }
 
     /** Adds a new member. */
-    CompletionStage<JoinGroupResponse> add(String id, JoinGroupRequest request, Caller caller) {
-        ClassicMember member = new ClassicMember(id, request, caller, new Alarm(timer));
-        CompletionStage<JoinGroupResponse> answer = member.join(request);
+    CompletionStage<JoinGroupResponse> add(String id, JoinGroupRequest request, MockRequestContext context) {
+        ClassicMember member = new ClassicMember(id, request, context, new Alarm(timer));
+        CompletionStage<JoinGroupResponse> future = member.join(request);
         if (state == State.EMPTY) {
             protocolType = request.protocolType();
         }
@@ -115,7 +115,7 @@ final class Generations {
         hasNewcomers = true;
         member.session().set(NEWCOMERS_LIMIT, () -> remove(member));
         rebalance();
-        return answer;
+        return future;
     }
 
     /** Rejoins a member, or responds at once with its current generation. */
@@ -125,22 +125,22 @@ final class Generations {
         if (isUpToDate) {
             return CompletableFuture.completedFuture(generation(member).build());
         }
-        CompletionStage<JoinGroupResponse> answer = member.join(request);
+        CompletionStage<JoinGroupResponse> future = member.join(request);
         rebalance();
-        return answer;
+        return future;
     }
 
     /** Replaces a static member with its restarted instance. */
     CompletionStage<JoinGroupResponse> replace(
-            ClassicMember former, String id, JoinGroupRequest request, Caller caller) {
+            ClassicMember former, String id, JoinGroupRequest request, MockRequestContext context) {
         String formerLeader = roster.leader();
-        ClassicMember member = new ClassicMember(id, request, caller, new Alarm(timer));
+        ClassicMember member = new ClassicMember(id, request, context, new Alarm(timer));
         member.assign(former.assignment());
         former.remove(KafkaError.FENCED_INSTANCE_ID);
         roster.replace(former, member);
-        CompletionStage<JoinGroupResponse> answer = member.join(request);
+        CompletionStage<JoinGroupResponse> future = member.join(request);
         if (state == State.STABLE && roster.vote().equals(protocol)) {
-            boolean skips = caller.version() >= FIRST_WITH_SKIPPED_ASSIGNMENT;
+            boolean skips = context.version() >= FIRST_WITH_SKIPPED_ASSIGNMENT;
             member.joined(
                     skips
                             ? generation(member)
@@ -153,12 +153,12 @@ final class Generations {
                                     .members(List.of())
                                     .build());
             member.hasSynced();
-            heard(member);
+            renewSession(member);
         } else {
             member.session().set(NEWCOMERS_LIMIT, () -> remove(member));
             rebalance();
         }
-        return answer;
+        return future;
     }
 
     /** Builds a member's JoinGroup response. The leader's also lists the members. */
@@ -193,7 +193,7 @@ final class Generations {
             for (ClassicMember member : roster.members()) {
                 member.assign(ClassicMember.NOTHING);
                 member.failSync(KafkaError.REBALANCE_IN_PROGRESS);
-                heard(member);
+                renewSession(member);
             }
         }
         isFirstRebalance = state == State.EMPTY;
@@ -246,7 +246,7 @@ final class Generations {
         state = State.SYNCING;
         for (ClassicMember member : roster.members()) {
             member.joined(generation(member).build());
-            heard(member);
+            renewSession(member);
         }
         rebalance.set(roster.rebalanceTimeout(), this::removeSilent);
     }
@@ -267,11 +267,11 @@ final class Generations {
             member.hasSynced();
             return CompletableFuture.completedFuture(assignment(member));
         }
-        CompletionStage<SyncGroupResponse> answer = member.sync();
+        CompletionStage<SyncGroupResponse> future = member.sync();
         if (roster.isLeader(member)) {
             assign(assignments);
         }
-        return answer;
+        return future;
     }
 
     private void assign(List<SyncGroupRequestAssignment> assignments) {
@@ -282,7 +282,7 @@ final class Generations {
             member.assign(byMember.getOrDefault(member.id(), ClassicMember.NOTHING));
             if (member.isSyncing()) {
                 member.synced(assignment(member));
-                heard(member);
+                renewSession(member);
             }
         }
     }
@@ -296,7 +296,7 @@ final class Generations {
     }
 
     /** Restarts a member's session timeout. */
-    void heard(ClassicMember member) {
+    void renewSession(ClassicMember member) {
         member.session().set(member.sessionTimeout(), () -> {
             boolean isWaiting = member.isJoining() || member.isSyncing();
             if (member.isNew() || !isWaiting) {
@@ -332,7 +332,7 @@ final class Generations {
         for (ClassicClient each : members) {
             ClassicMember member = new ClassicMember(each, new Alarm(timer));
             roster.add(member);
-            heard(member);
+            renewSession(member);
         }
         number = generation;
         protocolType = ConsumerMetadata.CONSUMER;

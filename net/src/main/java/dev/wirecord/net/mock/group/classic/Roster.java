@@ -3,7 +3,7 @@ package dev.wirecord.net.mock.group.classic;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.JoinGroupRequest;
 import dev.wirecord.kafka.JoinGroupRequest.JoinGroupRequestProtocol;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.group.Identity;
 import java.time.Duration;
 import java.util.Comparator;
@@ -45,15 +45,15 @@ final class Roster {
     /**
      * Returns the member that a request identifies.
      *
-     * @throws Refusal if there is no such member, or another one has its instance id
+     * @throws ApiErrorException if there is no such member, or another one has its instance id
      */
     ClassicMember require(Identity client) {
         Optional<ClassicMember> found =
                 client.instanceId() == null ? find(client.memberId()) : findStatic(client.instanceId());
-        ClassicMember member = found.orElseThrow(() ->
-                new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + client.memberId() + "\" is not in the group"));
+        ClassicMember member = found.orElseThrow(() -> new ApiErrorException(
+                KafkaError.UNKNOWN_MEMBER_ID, "member \"" + client.memberId() + "\" is not in the group"));
         if (!member.id().equals(client.memberId())) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by member \"" + member.id() + "\"");
         }
         return member;

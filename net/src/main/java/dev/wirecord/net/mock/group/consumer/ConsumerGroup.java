@@ -6,8 +6,8 @@ import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponseBuilder;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse_AssignmentBuilder;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse_TopicPartitionsBuilder;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.ClassicClient;
@@ -111,18 +111,18 @@ public final class ConsumerGroup implements Group {
     /**
      * Handles a heartbeat, including those that join or leave.
      *
-     * @throws Refusal if the member must rejoin, or cannot join
+     * @throws ApiErrorException if the member must rejoin, or cannot join
      */
-    public ConsumerGroupHeartbeatResponse heartbeat(ConsumerGroupHeartbeatRequest request, Caller caller) {
-        return request.memberEpoch() < JOINING ? leave(request) : heartbeat(request, Optional.empty(), caller);
+    public ConsumerGroupHeartbeatResponse heartbeat(ConsumerGroupHeartbeatRequest request, MockRequestContext context) {
+        return request.memberEpoch() < JOINING ? leave(request) : heartbeat(request, Optional.empty(), context);
     }
 
     private ConsumerGroupHeartbeatResponse heartbeat(
-            ConsumerGroupHeartbeatRequest request, Optional<ClassicClient> classic, Caller caller) {
+            ConsumerGroupHeartbeatRequest request, Optional<ClassicClient> classic, MockRequestContext context) {
         Optional<Set<TopicIdPartition>> owned = owned(request);
         int size = roster.members().size();
         ConsumerMember member =
-                request.memberEpoch() == JOINING ? join(request, classic, caller) : require(request, owned);
+                request.memberEpoch() == JOINING ? join(request, classic, context) : require(request, owned);
         if (classic.isPresent()) {
             member.speak(classic);
         }
@@ -201,11 +201,11 @@ public final class ConsumerGroup implements Group {
      * Joins or rejoins a classic protocol member.
      *
      * @param request its JoinGroup request, translated to a heartbeat
-     * @throws Refusal if the client cannot join
+     * @throws ApiErrorException if the client cannot join
      */
     public ConsumerGroupHeartbeatResponse join(
-            ConsumerGroupHeartbeatRequest request, ClassicClient client, Caller caller) {
-        ConsumerGroupHeartbeatResponse response = heartbeat(request, Optional.of(client), caller);
+            ConsumerGroupHeartbeatRequest request, ClassicClient client, MockRequestContext context) {
+        ConsumerGroupHeartbeatResponse response = heartbeat(request, Optional.of(client), context);
         if (roster.isClassic()) {
             onlyClassic.run();
         }
@@ -216,7 +216,7 @@ public final class ConsumerGroup implements Group {
      * Handles a request of a classic protocol member.
      *
      * @return whether it must rejoin before it can get its assignment
-     * @throws Refusal if it is not a member, or has another epoch
+     * @throws ApiErrorException if it is not a member, or has another epoch
      */
     public boolean isBehind(Identity client) {
         ConsumerMember member = requireClassic(client);
@@ -227,9 +227,9 @@ public final class ConsumerGroup implements Group {
      * Handles a request of a classic protocol member.
      *
      * @return whether rejoining would change its assignment
-     * @throws Refusal if it is not a member, or has another epoch
+     * @throws ApiErrorException if it is not a member, or has another epoch
      */
-    public boolean hasNews(Identity client) {
+    public boolean hasNewAssignment(Identity client) {
         ConsumerMember member = requireClassic(client);
         assignAnew(false);
         return member.epoch() < epoch
@@ -240,7 +240,7 @@ public final class ConsumerGroup implements Group {
     private ConsumerMember requireClassic(Identity client) {
         ConsumerMember member = roster.require(client.memberId(), client.instanceId());
         if (member.classic().isEmpty()) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNKNOWN_MEMBER_ID, "member \"" + member.id() + "\" uses another group protocol");
         }
         requireEpoch(member, client.epoch());
@@ -256,32 +256,34 @@ public final class ConsumerGroup implements Group {
                         .collect(Collectors.toSet()));
     }
 
-    private ConsumerMember join(ConsumerGroupHeartbeatRequest request, Optional<ClassicClient> classic, Caller caller) {
+    private ConsumerMember join(
+            ConsumerGroupHeartbeatRequest request, Optional<ClassicClient> classic, MockRequestContext context) {
         String id = request.memberId().isEmpty() ? UUID.randomUUID().toString() : request.memberId();
         Optional<ConsumerMember> former =
                 Optional.ofNullable(request.instanceId()).flatMap(roster::findStatic);
         if (former.isPresent()) {
-            return replace(former.get(), id, classic, caller);
+            return replace(former.get(), id, classic, context);
         }
         Optional<ConsumerMember> known = roster.find(id);
         if (known.isPresent()) {
             known.get().rejoin();
             return known.get();
         }
-        ConsumerMember member = newMember(id, request.instanceId(), Client.of(caller));
+        ConsumerMember member = newMember(id, request.instanceId(), Client.of(context));
         roster.add(member);
         return member;
     }
 
-    private ConsumerMember replace(ConsumerMember former, String id, Optional<ClassicClient> classic, Caller caller) {
+    private ConsumerMember replace(
+            ConsumerMember former, String id, Optional<ClassicClient> classic, MockRequestContext context) {
         // Static members of the classic protocol do not send LeaveGroup.
         boolean mustHaveLeft = former.classic().isEmpty() && classic.isEmpty();
         if (mustHaveLeft && former.epoch() != ConsumerMember.AWAY) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNRELEASED_INSTANCE_ID,
                     "the instance id is still in use by member \"" + former.id() + "\"");
         }
-        ConsumerMember member = newMember(id, former.instanceId(), Client.of(caller));
+        ConsumerMember member = newMember(id, former.instanceId(), Client.of(context));
         member.succeed(former);
         former.session().clear();
         roster.remove(former);
@@ -292,10 +294,10 @@ public final class ConsumerGroup implements Group {
 
     private ConsumerMember require(ConsumerGroupHeartbeatRequest request, Optional<Set<TopicIdPartition>> owned) {
         ConsumerMember member = roster.require(request.memberId(), request.instanceId());
-        boolean hasMissedAnswer = request.memberEpoch() == member.formerEpoch()
+        boolean hasMissedResponse = request.memberEpoch() == member.formerEpoch()
                 && owned.filter(member.assigned()::containsAll).isPresent();
-        if (request.memberEpoch() != member.epoch() && !hasMissedAnswer) {
-            throw new Refusal(
+        if (request.memberEpoch() != member.epoch() && !hasMissedResponse) {
+            throw new ApiErrorException(
                     KafkaError.FENCED_MEMBER_EPOCH,
                     "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
         }
@@ -418,7 +420,7 @@ public final class ConsumerGroup implements Group {
         }
         ConsumerMember member = roster.require(client.memberId(), null);
         if (!isTransactional && member.classic().isEmpty() && version < FIRST_COMMIT) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNSUPPORTED_VERSION, "members of a consumer group must use OffsetCommit v9 or later");
         }
         boolean hasKeptAll = client.epoch() < member.epoch()
@@ -436,7 +438,7 @@ public final class ConsumerGroup implements Group {
 
     private static void requireEpoch(ConsumerMember member, int epoch) {
         if (member.epoch() != epoch) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     member.classic().isPresent() ? KafkaError.ILLEGAL_GENERATION : KafkaError.STALE_MEMBER_EPOCH,
                     "the epoch of member \"" + member.id() + "\" must be " + member.epoch());
         }
@@ -453,7 +455,7 @@ public final class ConsumerGroup implements Group {
     public void admitOffsetDeletion() {}
 
     @Override
-    public void heard(String memberId) {}
+    public void renewSession(String memberId) {}
 
     /** Handles LeaveGroup, which administrators send for static members, and classic members for themselves. */
     @Override
@@ -461,7 +463,8 @@ public final class ConsumerGroup implements Group {
         Optional<ConsumerMember> member = memberId.isEmpty()
                 ? Optional.ofNullable(instanceId).flatMap(roster::findStatic)
                 : roster.find(memberId).filter(each -> each.classic().isPresent());
-        remove(member.orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the member is not in the group")));
+        remove(member.orElseThrow(
+                () -> new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "the member is not in the group")));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.group.consumer;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,14 +35,14 @@ final class ConsumerRoster {
     /**
      * Returns the member that a request identifies.
      *
-     * @throws Refusal if there is no such member, or another one has its instance id
+     * @throws ApiErrorException if there is no such member, or another one has its instance id
      */
     ConsumerMember require(String memberId, @Nullable String instanceId) {
         ConsumerMember member = (instanceId == null ? find(memberId) : findStatic(instanceId))
-                .orElseThrow(() ->
-                        new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
+                .orElseThrow(() -> new ApiErrorException(
+                        KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
         if (!member.id().equals(memberId)) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.FENCED_INSTANCE_ID, "the static member was fenced by another with the same instance id");
         }
         return member;

@@ -4,7 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest;
 import dev.wirecord.net.internal.re2j.Pattern;
 import dev.wirecord.net.internal.re2j.PatternSyntaxException;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a ConsumerGroupHeartbeat request, independently of the group's state. */
@@ -17,33 +17,33 @@ public final class HeartbeatCheck {
     /**
      * Validates a heartbeat.
      *
-     * @throws Refusal if a field is missing or inconsistent
+     * @throws ApiErrorException if a field is missing or inconsistent
      */
     public static void require(ConsumerGroupHeartbeatRequest request, int version) {
         boolean isJoining = request.memberEpoch() == 0;
-        refuseIf(request.groupId().isEmpty(), "GroupId must not be empty");
-        refuseIf(isEmpty(request.instanceId()) || isEmpty(request.rackId()), "InstanceId and RackId must not be empty");
-        refuseIf(
+        rejectIf(request.groupId().isEmpty(), "GroupId must not be empty");
+        rejectIf(isEmpty(request.instanceId()) || isEmpty(request.rackId()), "InstanceId and RackId must not be empty");
+        rejectIf(
                 request.memberId().isEmpty() && (!isJoining || version >= FIRST_WITH_OWN_IDS),
                 "MemberId must not be empty");
-        refuseIf(
+        rejectIf(
                 request.memberEpoch() < ConsumerMember.AWAY,
                 "MemberEpoch must be at least " + ConsumerMember.AWAY + ", but was " + request.memberEpoch());
-        refuseIf(
+        rejectIf(
                 request.memberEpoch() == ConsumerMember.AWAY && request.instanceId() == null,
                 "InstanceId must be set if MemberEpoch is " + ConsumerMember.AWAY);
         if (isJoining) {
-            refuseIf(request.rebalanceTimeoutMs() < 0, "RebalanceTimeoutMs must be set when joining");
-            refuseIf(
+            rejectIf(request.rebalanceTimeoutMs() < 0, "RebalanceTimeoutMs must be set when joining");
+            rejectIf(
                     request.topicPartitions() == null
                             || !request.topicPartitions().isEmpty(),
                     "TopicPartitions must be an empty list when joining");
-            refuseIf(
+            rejectIf(
                     request.subscribedTopicNames() == null && request.subscribedTopicRegex() == null,
                     "SubscribedTopicNames or SubscribedTopicRegex must be set when joining");
         }
         if (request.serverAssignor() != null && !TargetAssignment.hasAssignor(request.serverAssignor())) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNSUPPORTED_ASSIGNOR,
                     "unsupported server assignor \"" + request.serverAssignor() + "\"");
         }
@@ -56,7 +56,7 @@ public final class HeartbeatCheck {
         try {
             Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REGULAR_EXPRESSION,
                     "\"" + regex + "\" is not a valid RE2 regular expression: " + e.getDescription());
         }
@@ -66,9 +66,9 @@ public final class HeartbeatCheck {
         return name != null && name.isEmpty();
     }
 
-    private static void refuseIf(boolean isWrong, String reason) {
-        if (isWrong) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, reason);
+    private static void rejectIf(boolean isInvalid, String reason) {
+        if (isInvalid) {
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, reason);
         }
     }
 }

@@ -1,18 +1,18 @@
 package dev.wirecord.net.mock.group.coordinator;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Groups;
 
 /** Gives a request access to the groups if it was sent to their coordinator. */
-record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats heartbeats) {
+record Access(Cluster cluster, Groups groups, FencedMembers fencedMembers, Heartbeats heartbeats) {
 
     /** Returns NONE if the broker is the group's coordinator, or else the error that redirects the client. */
-    KafkaError check(Caller caller, String groupId) {
-        return cluster.isCoordinator(caller.broker(), Coordination.GROUP, groupId)
+    KafkaError check(MockRequestContext context, String groupId) {
+        return cluster.isCoordinator(context.broker(), Coordination.GROUP, groupId)
                 ? KafkaError.NONE
                 : KafkaError.NOT_COORDINATOR;
     }
@@ -20,21 +20,21 @@ record Access(Cluster cluster, Groups groups, Expulsions expulsions, Heartbeats 
     /**
      * Returns the groups for a request about one of them.
      *
-     * @throws Refusal if another broker is the coordinator of the group
+     * @throws ApiErrorException if another broker is the coordinator of the group
      */
-    Groups require(Caller caller, String groupId) {
-        if (check(caller, groupId) != KafkaError.NONE) {
-            throw new Refusal(
+    Groups require(MockRequestContext context, String groupId) {
+        if (check(context, groupId) != KafkaError.NONE) {
+            throw new ApiErrorException(
                     KafkaError.NOT_COORDINATOR, "this broker is not the coordinator of group \"" + groupId + "\"");
         }
         return groups;
     }
 
     /** Returns the groups like {@link #require}, and also rejects an empty group id. */
-    Groups requireNamed(Caller caller, String groupId) {
+    Groups requireNamed(MockRequestContext context, String groupId) {
         if (groupId.isEmpty()) {
-            throw new Refusal(KafkaError.INVALID_GROUP_ID, "group id must not be empty");
+            throw new ApiErrorException(KafkaError.INVALID_GROUP_ID, "group id must not be empty");
         }
-        return require(caller, groupId);
+        return require(context, groupId);
     }
 }

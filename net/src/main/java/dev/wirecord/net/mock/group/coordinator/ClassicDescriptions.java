@@ -8,10 +8,10 @@ import dev.wirecord.kafka.DescribeGroupsResponse.DescribedGroupMember;
 import dev.wirecord.kafka.DescribeGroupsResponseBuilder;
 import dev.wirecord.kafka.DescribeGroupsResponse_DescribedGroupBuilder;
 import dev.wirecord.kafka.DescribeGroupsResponse_DescribedGroupMemberBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Operations;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.MemberView;
@@ -32,23 +32,23 @@ final class ClassicDescriptions implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeGroupsRequest.class, this::describe);
+        apis.register(DescribeGroupsRequest.class, this::describe);
     }
 
-    private DescribeGroupsResponse describe(DescribeGroupsRequest request, Caller caller) {
-        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_ASKED;
+    private DescribeGroupsResponse describe(DescribeGroupsRequest request, MockRequestContext context) {
+        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_REQUESTED;
         return new DescribeGroupsResponseBuilder()
                 .groups(request.groups().stream()
-                        .map(groupId -> describe(groupId, caller, operations))
+                        .map(groupId -> describe(groupId, context, operations))
                         .toList())
                 .build();
     }
 
-    private DescribedGroup describe(String groupId, Caller caller, int operations) {
+    private DescribedGroup describe(String groupId, MockRequestContext context, int operations) {
         DescribeGroupsResponse_DescribedGroupBuilder result =
                 new DescribeGroupsResponse_DescribedGroupBuilder().groupId(groupId);
         try {
-            Groups groups = access.require(caller, groupId);
+            Groups groups = access.require(context, groupId);
             return groups.find(groupId)
                     .filter(ClassicGroup.class::isInstance)
                     .map(ClassicGroup.class::cast)
@@ -60,16 +60,19 @@ final class ClassicDescriptions implements Handlers {
                                     .toList())
                             .authorizedOperations(operations)
                             .build())
-                    .orElseGet(() -> missing(result, groupId, caller, operations));
-        } catch (Refusal e) {
+                    .orElseGet(() -> missing(result, groupId, context, operations));
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code()).build();
         }
     }
 
     private static DescribedGroup missing(
-            DescribeGroupsResponse_DescribedGroupBuilder result, String groupId, Caller caller, int operations) {
+            DescribeGroupsResponse_DescribedGroupBuilder result,
+            String groupId,
+            MockRequestContext context,
+            int operations) {
         result.groupState(DEAD);
-        return caller.version() < FIRST_WITH_UNKNOWN_GROUPS
+        return context.version() < FIRST_WITH_UNKNOWN_GROUPS
                 ? result.authorizedOperations(operations).build()
                 : result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
                         .errorMessage("classic group \"" + groupId + "\" does not exist")

@@ -15,9 +15,9 @@ import dev.wirecord.kafka.LeaveGroupResponseBuilder;
 import dev.wirecord.kafka.LeaveGroupResponse_MemberResponseBuilder;
 import dev.wirecord.kafka.SyncGroupRequest;
 import dev.wirecord.kafka.SyncGroupResponse;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
@@ -48,26 +48,27 @@ final class ClassicProtocol implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answerLater(JoinGroupRequest.class, this::join)
-                .answerLater(SyncGroupRequest.class, this::sync)
-                .answer(HeartbeatRequest.class, this::heartbeat)
-                .answer(LeaveGroupRequest.class, this::leave);
+        apis.registerAsync(JoinGroupRequest.class, this::join)
+                .registerAsync(SyncGroupRequest.class, this::sync)
+                .register(HeartbeatRequest.class, this::heartbeat)
+                .register(LeaveGroupRequest.class, this::leave);
     }
 
-    private CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, Caller caller) {
-        access.heartbeats().add(request.groupId(), request.memberId(), caller);
-        return access.expulsions().join(request.groupId(), caller, () -> answerJoin(request, caller));
+    private CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, MockRequestContext context) {
+        access.heartbeats().add(request.groupId(), request.memberId(), context);
+        return access.fencedMembers().join(request.groupId(), context, () -> completeJoinResponse(request, context));
     }
 
-    private CompletionStage<JoinGroupResponse> answerJoin(JoinGroupRequest request, Caller caller) {
+    private CompletionStage<JoinGroupResponse> completeJoinResponse(
+            JoinGroupRequest request, MockRequestContext context) {
         try {
-            return joinOrRefuse(request, caller).thenApply(response -> complete(response, caller.version()));
-        } catch (Refusal e) {
+            return joinOrReject(request, context).thenApply(response -> complete(response, context.version()));
+        } catch (ApiErrorException e) {
             JoinGroupResponse response = new JoinGroupResponseBuilder()
                     .errorCode(e.error().code())
                     .memberId(request.memberId())
                     .build();
-            return CompletableFuture.completedFuture(complete(response, caller.version()));
+            return CompletableFuture.completedFuture(complete(response, context.version()));
         }
     }
 
@@ -78,23 +79,23 @@ final class ClassicProtocol implements Handlers {
                 : response;
     }
 
-    private CompletionStage<JoinGroupResponse> joinOrRefuse(JoinGroupRequest request, Caller caller) {
-        Groups groups = access.requireNamed(caller, request.groupId());
+    private CompletionStage<JoinGroupResponse> joinOrReject(JoinGroupRequest request, MockRequestContext context) {
+        Groups groups = access.requireNamed(context, request.groupId());
         Duration session = Duration.ofMillis(request.sessionTimeoutMs());
         if (session.compareTo(settings.shortestSession()) < 0 || session.compareTo(settings.longestSession()) > 0) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_SESSION_TIMEOUT,
                     "session timeout must be within group.min.session.timeout.ms and group.max.session.timeout.ms, but was "
                             + session);
         }
         Optional<Group> found = groups.find(request.groupId());
         if (found.isPresent() && found.get() instanceof ConsumerGroup group && !group.isEmpty()) {
-            return CompletableFuture.completedFuture(mixed.join(group, request, caller));
+            return CompletableFuture.completedFuture(mixed.join(group, request, context));
         }
         ClassicGroup group = found.map(Group::isEmpty).orElse(true)
                 ? open(groups, found, request)
                 : require(groups, request.groupId(), KafkaError.INCONSISTENT_GROUP_PROTOCOL);
-        return group.join(request, caller);
+        return group.join(request, context);
     }
 
     /** Returns the classic group, or creates an empty one unless the client already has a member id. */
@@ -103,7 +104,7 @@ final class ClassicProtocol implements Handlers {
             return classic;
         }
         if (!request.memberId().isEmpty()) {
-            throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist");
+            throw new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist");
         }
         return groups.put(request.groupId(), new ClassicGroup(groups, settings));
     }
@@ -112,20 +113,21 @@ final class ClassicProtocol implements Handlers {
         return groups.find(groupId)
                 .filter(ClassicGroup.class::isInstance)
                 .map(ClassicGroup.class::cast)
-                .orElseThrow(() -> new Refusal(otherwise, "\"" + groupId + "\" is not a classic group"));
+                .orElseThrow(() -> new ApiErrorException(otherwise, "\"" + groupId + "\" is not a classic group"));
     }
 
     private static Optional<ConsumerGroup> findMixed(Groups groups, String groupId) {
         return groups.find(groupId).filter(ConsumerGroup.class::isInstance).map(ConsumerGroup.class::cast);
     }
 
-    private CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, Caller caller) {
-        if (caller.version() >= FIRST_SYNC_WITH_PROTOCOL
+    private CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, MockRequestContext context) {
+        if (context.version() >= FIRST_SYNC_WITH_PROTOCOL
                 && (request.protocolType() == null || request.protocolName() == null)) {
-            throw new Refusal(KafkaError.INCONSISTENT_GROUP_PROTOCOL, "protocol type and name must not be null");
+            throw new ApiErrorException(
+                    KafkaError.INCONSISTENT_GROUP_PROTOCOL, "protocol type and name must not be null");
         }
-        access.heartbeats().add(request.groupId(), request.memberId(), caller);
-        Groups groups = access.requireNamed(caller, request.groupId());
+        access.heartbeats().add(request.groupId(), request.memberId(), context);
+        Groups groups = access.requireNamed(context, request.groupId());
         return findMixed(groups, request.groupId())
                 .<CompletionStage<SyncGroupResponse>>map(
                         group -> CompletableFuture.completedFuture(mixed.sync(group, request)))
@@ -133,9 +135,9 @@ final class ClassicProtocol implements Handlers {
                         .sync(request));
     }
 
-    private HeartbeatResponse heartbeat(HeartbeatRequest request, Caller caller) {
-        access.heartbeats().add(request.groupId(), request.memberId(), caller);
-        Groups groups = access.requireNamed(caller, request.groupId());
+    private HeartbeatResponse heartbeat(HeartbeatRequest request, MockRequestContext context) {
+        access.heartbeats().add(request.groupId(), request.memberId(), context);
+        Groups groups = access.requireNamed(context, request.groupId());
         findMixed(groups, request.groupId())
                 .ifPresentOrElse(
                         group -> mixed.heartbeat(group, request),
@@ -144,9 +146,9 @@ final class ClassicProtocol implements Handlers {
         return new HeartbeatResponseBuilder().build();
     }
 
-    private LeaveGroupResponse leave(LeaveGroupRequest request, Caller caller) {
-        Groups groups = access.requireNamed(caller, request.groupId());
-        if (caller.version() < FIRST_WITH_MANY_LEAVING) {
+    private LeaveGroupResponse leave(LeaveGroupRequest request, MockRequestContext context) {
+        Groups groups = access.requireNamed(context, request.groupId());
+        if (context.version() < FIRST_WITH_MANY_LEAVING) {
             leave(groups, request.groupId(), request.memberId(), null);
             return new LeaveGroupResponseBuilder().build();
         }
@@ -163,7 +165,7 @@ final class ClassicProtocol implements Handlers {
                 .groupInstanceId(member.groupInstanceId());
         try {
             leave(groups, groupId, member.memberId(), member.groupInstanceId());
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             response.errorCode(e.error().code());
         }
         return response.build();
@@ -171,7 +173,7 @@ final class ClassicProtocol implements Handlers {
 
     private static void leave(Groups groups, String groupId, String memberId, @Nullable String instanceId) {
         groups.find(groupId)
-                .orElseThrow(() -> new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist"))
+                .orElseThrow(() -> new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist"))
                 .leave(memberId, instanceId);
     }
 }

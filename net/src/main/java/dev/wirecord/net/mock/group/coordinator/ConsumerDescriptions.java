@@ -11,10 +11,10 @@ import dev.wirecord.kafka.ConsumerGroupDescribeResponse_AssignmentBuilder;
 import dev.wirecord.kafka.ConsumerGroupDescribeResponse_DescribedGroupBuilder;
 import dev.wirecord.kafka.ConsumerGroupDescribeResponse_MemberBuilder;
 import dev.wirecord.kafka.ConsumerGroupDescribeResponse_TopicPartitionsBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Operations;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.ConsumerGroup;
 import dev.wirecord.net.mock.group.consumer.ConsumerMemberView;
@@ -38,23 +38,23 @@ final class ConsumerDescriptions implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ConsumerGroupDescribeRequest.class, this::describe);
+        apis.register(ConsumerGroupDescribeRequest.class, this::describe);
     }
 
-    private ConsumerGroupDescribeResponse describe(ConsumerGroupDescribeRequest request, Caller caller) {
-        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_ASKED;
+    private ConsumerGroupDescribeResponse describe(ConsumerGroupDescribeRequest request, MockRequestContext context) {
+        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_REQUESTED;
         return new ConsumerGroupDescribeResponseBuilder()
                 .groups(request.groupIds().stream()
-                        .map(groupId -> describe(groupId, caller, operations))
+                        .map(groupId -> describe(groupId, context, operations))
                         .toList())
                 .build();
     }
 
-    private DescribedGroup describe(String groupId, Caller caller, int operations) {
+    private DescribedGroup describe(String groupId, MockRequestContext context, int operations) {
         ConsumerGroupDescribeResponse_DescribedGroupBuilder result =
                 new ConsumerGroupDescribeResponse_DescribedGroupBuilder().groupId(groupId);
         try {
-            Groups groups = access.requireNamed(caller, groupId);
+            Groups groups = access.requireNamed(context, groupId);
             return groups.find(groupId)
                     .filter(ConsumerGroup.class::isInstance)
                     .map(ConsumerGroup.class::cast)
@@ -69,7 +69,7 @@ final class ConsumerDescriptions implements Handlers {
                     .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
                             .errorMessage("consumer group \"" + groupId + "\" does not exist")
                             .build());
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code()).build();
         }
     }

@@ -4,9 +4,9 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponseBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
@@ -35,26 +35,26 @@ final class ConsumerProtocol implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answerLater(ConsumerGroupHeartbeatRequest.class, this::heartbeat);
+        apis.registerAsync(ConsumerGroupHeartbeatRequest.class, this::heartbeat);
     }
 
     private CompletionStage<ConsumerGroupHeartbeatResponse> heartbeat(
-            ConsumerGroupHeartbeatRequest request, Caller caller) {
-        access.heartbeats().add(request.groupId(), request.memberId(), caller);
-        Supplier<CompletionStage<ConsumerGroupHeartbeatResponse>> answer =
-                () -> CompletableFuture.completedFuture(answer(request, caller));
+            ConsumerGroupHeartbeatRequest request, MockRequestContext context) {
+        access.heartbeats().add(request.groupId(), request.memberId(), context);
+        Supplier<CompletionStage<ConsumerGroupHeartbeatResponse>> result =
+                () -> CompletableFuture.completedFuture(respond(request, context));
         if (request.memberEpoch() != 0) {
-            return answer.get();
+            return result.get();
         }
-        return access.expulsions().join(request.groupId(), caller, answer);
+        return access.fencedMembers().join(request.groupId(), context, result);
     }
 
-    private ConsumerGroupHeartbeatResponse answer(ConsumerGroupHeartbeatRequest request, Caller caller) {
+    private ConsumerGroupHeartbeatResponse respond(ConsumerGroupHeartbeatRequest request, MockRequestContext context) {
         try {
-            HeartbeatCheck.require(request, caller.version());
-            Groups groups = access.require(caller, request.groupId());
-            return find(groups, request).heartbeat(request, caller);
-        } catch (Refusal e) {
+            HeartbeatCheck.require(request, context.version());
+            Groups groups = access.require(context, request.groupId());
+            return find(groups, request).heartbeat(request, context);
+        } catch (ApiErrorException e) {
             return new ConsumerGroupHeartbeatResponseBuilder()
                     .errorCode(e.error().code())
                     .errorMessage(e.getMessage())

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.group.coordinator;
 
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Connections;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Coordinates the groups of all protocols, and stores their offsets. */
-public final class GroupCoordinator implements Behaviour {
+public final class GroupCoordinator implements ApiHandler {
 
     /** The default heartbeat.interval.ms of kafka-clients and librdkafka. */
     private static final Duration CLASSIC_HEARTBEAT_INTERVAL = Duration.ofSeconds(3);
@@ -36,7 +36,7 @@ public final class GroupCoordinator implements Behaviour {
     private final Groups groups;
     private final GroupSettings settings;
     private final Heartbeats heartbeats;
-    private final Expulsions expulsions;
+    private final FencedMembers fencedMembers;
     private final ShareSessions shareSessions;
     private final List<Handlers> handlers;
 
@@ -53,8 +53,8 @@ public final class GroupCoordinator implements Behaviour {
         settings = new GroupSettings(config);
         heartbeats = new Heartbeats(connections);
         shareSessions = new ShareSessions(groups, connections);
-        expulsions = new Expulsions(groups);
-        Access access = new Access(cluster, groups, expulsions, heartbeats);
+        fencedMembers = new FencedMembers(groups);
+        Access access = new Access(cluster, groups, fencedMembers, heartbeats);
         ClassicSettings classic = settings.classic();
         OffsetStore store = new OffsetStore(topics, () -> new ClassicGroup(groups, classic));
         ReadableTopics readable = new ReadableTopics(topics);
@@ -111,15 +111,15 @@ public final class GroupCoordinator implements Behaviour {
      */
     public int expel(String groupId, String name) {
         Optional<Group> group = groups.find(groupId);
-        List<AssignedMember> expelled = group.stream()
+        List<AssignedMember> fenced = group.stream()
                 .flatMap(found -> found.assignments().stream())
                 .filter(member -> member.isCalled(name))
                 .toList();
-        for (AssignedMember member : expelled) {
+        for (AssignedMember member : fenced) {
             group.ifPresent(found -> found.expel(member.id()));
-            expulsions.add(groupId, member.client());
+            fencedMembers.add(groupId, member.client());
         }
-        return expelled.size();
+        return fenced.size();
     }
 
     /** Begins to look for silent members among the current members of a group. */
@@ -177,7 +177,7 @@ public final class GroupCoordinator implements Behaviour {
 
     @Override
     public void reset() {
-        expulsions.clear();
+        fencedMembers.clear();
         heartbeats.clear();
         groups.clear();
         shareSessions.clear();

@@ -10,9 +10,9 @@ import dev.wirecord.kafka.ListGroupsRequest;
 import dev.wirecord.kafka.ListGroupsResponse;
 import dev.wirecord.kafka.ListGroupsResponseBuilder;
 import dev.wirecord.kafka.ListGroupsResponse_ListedGroupBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
@@ -28,13 +28,13 @@ final class GroupListing implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ListGroupsRequest.class, this::list).answer(DeleteGroupsRequest.class, this::delete);
+        apis.register(ListGroupsRequest.class, this::list).register(DeleteGroupsRequest.class, this::delete);
     }
 
-    private ListGroupsResponse list(ListGroupsRequest request, Caller caller) {
+    private ListGroupsResponse list(ListGroupsRequest request, MockRequestContext context) {
         return new ListGroupsResponseBuilder()
                 .groups(access.groups().all().entrySet().stream()
-                        .filter(entry -> access.check(caller, entry.getKey()) == KafkaError.NONE)
+                        .filter(entry -> access.check(context, entry.getKey()) == KafkaError.NONE)
                         .filter(entry -> isWanted(
                                         request.statesFilter(), entry.getValue().state())
                                 && isWanted(
@@ -53,29 +53,29 @@ final class GroupListing implements Handlers {
         return filter.isEmpty() || filter.stream().anyMatch(word::equalsIgnoreCase);
     }
 
-    private DeleteGroupsResponse delete(DeleteGroupsRequest request, Caller caller) {
+    private DeleteGroupsResponse delete(DeleteGroupsRequest request, MockRequestContext context) {
         return new DeleteGroupsResponseBuilder()
                 .results(request.groupsNames().stream()
                         .distinct()
-                        .map(groupId -> delete(groupId, caller))
+                        .map(groupId -> delete(groupId, context))
                         .toList())
                 .build();
     }
 
-    private DeletableGroupResult delete(String groupId, Caller caller) {
+    private DeletableGroupResult delete(String groupId, MockRequestContext context) {
         DeleteGroupsResponse_DeletableGroupResultBuilder result =
                 new DeleteGroupsResponse_DeletableGroupResultBuilder().groupId(groupId);
         try {
-            Groups groups = access.require(caller, groupId);
+            Groups groups = access.require(context, groupId);
             Group group = groups.find(groupId)
-                    .orElseThrow(() ->
-                            new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "group \"" + groupId + "\" does not exist"));
+                    .orElseThrow(() -> new ApiErrorException(
+                            KafkaError.GROUP_ID_NOT_FOUND, "group \"" + groupId + "\" does not exist"));
             if (!group.isEmpty()) {
-                throw new Refusal(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
+                throw new ApiErrorException(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
             }
             groups.delete(groupId);
             return result.build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code()).build();
         }
     }

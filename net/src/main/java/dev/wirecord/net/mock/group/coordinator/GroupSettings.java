@@ -20,8 +20,8 @@ final class GroupSettings {
         this.brokers = brokers;
         this.configs = new StoredConfigs(
                 ResourceType.GROUP,
-                GroupOptions.ALL,
-                values -> GroupOptions.check(values, brokers),
+                GroupConfigDefinitions.ALL,
+                values -> GroupConfigDefinitions.check(values, brokers),
                 new BrokerDefaults(Map.of(), brokers.values()));
     }
 
@@ -57,8 +57,11 @@ final class GroupSettings {
                 Duration.ofMillis(brokers.groupValue(values, "share.record.lock.duration.ms")),
                 brokers.groupValue(values, "share.delivery.count.limit"),
                 brokers.groupValue(values, "share.partition.max.record.locks"),
-                GroupOptions.backlog(GroupOptions.ALL.value(values, GroupOptions.OFFSET_RESET)),
-                GroupOptions.ALL.value(values, "share.isolation.level").equals("read_committed"),
-                Boolean.parseBoolean(GroupOptions.ALL.value(values, "share.renew.acknowledge.enable")));
+                GroupConfigDefinitions.backlog(
+                        GroupConfigDefinitions.ALL.value(values, GroupConfigDefinitions.OFFSET_RESET)),
+                GroupConfigDefinitions.ALL
+                        .value(values, "share.isolation.level")
+                        .equals("read_committed"),
+                Boolean.parseBoolean(GroupConfigDefinitions.ALL.value(values, "share.renew.acknowledge.enable")));
     }
 }

@@ -1,8 +1,8 @@
 package dev.wirecord.net.mock.group.coordinator;
 
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Connection;
 import dev.wirecord.net.mock.Connections;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.AssignedMember;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,8 +25,8 @@ final class Heartbeats {
     }
 
     /** Records a heartbeat, JoinGroup or SyncGroup request. Even one that fails shows that the client is alive. */
-    void add(String groupId, String memberId, Caller caller) {
-        Connection connection = Connection.of(caller);
+    void add(String groupId, String memberId, MockRequestContext context) {
+        Connection connection = Connection.of(context);
         if (connections.isOpen(connection)) {
             latest.computeIfAbsent(connection, any -> new HashMap<>()).put(new Member(groupId, memberId), ++sequence);
         }

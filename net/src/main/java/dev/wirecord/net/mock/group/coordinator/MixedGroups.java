@@ -13,8 +13,8 @@ import dev.wirecord.kafka.JoinGroupResponseBuilder;
 import dev.wirecord.kafka.SyncGroupRequest;
 import dev.wirecord.kafka.SyncGroupResponse;
 import dev.wirecord.kafka.SyncGroupResponseBuilder;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Client;
 import dev.wirecord.net.mock.group.Groups;
@@ -60,20 +60,20 @@ final class MixedGroups {
     }
 
     /** Joins or rejoins a classic member, without waiting for the others. */
-    JoinGroupResponse join(ConsumerGroup group, JoinGroupRequest request, Caller caller) {
+    JoinGroupResponse join(ConsumerGroup group, JoinGroupRequest request, MockRequestContext context) {
         ConsumerProtocolSubscription wishes = request.protocols().stream()
                 .filter(protocol -> ConsumerMetadata.isUsed(request.protocolType()))
                 .findFirst()
                 .map(JoinGroupRequestProtocol::metadata)
                 .flatMap(ConsumerMetadata::subscription)
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new ApiErrorException(
                         KafkaError.INCONSISTENT_GROUP_PROTOCOL,
                         "a member of a consumer group must send a consumer protocol subscription"));
         String instanceId = request.groupInstanceId();
         String id = request.memberId().isEmpty()
-                ? (instanceId == null ? caller.clientId() : instanceId) + "-" + UUID.randomUUID()
+                ? (instanceId == null ? context.clientId() : instanceId) + "-" + UUID.randomUUID()
                 : request.memberId();
-        if (request.memberId().isEmpty() && instanceId == null && caller.version() >= FIRST_WITH_KNOWN_IDS) {
+        if (request.memberId().isEmpty() && instanceId == null && context.version() >= FIRST_WITH_KNOWN_IDS) {
             return new JoinGroupResponseBuilder()
                     .errorCode(KafkaError.MEMBER_ID_REQUIRED.code())
                     .memberId(id)
@@ -82,7 +82,7 @@ final class MixedGroups {
         ClassicClient client = new ClassicClient(
                 id,
                 instanceId,
-                Client.of(caller),
+                Client.of(context),
                 Duration.ofMillis(request.sessionTimeoutMs()),
                 Duration.ofMillis(
                         request.rebalanceTimeoutMs() < 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs()),
@@ -90,7 +90,7 @@ final class MixedGroups {
                 Set.copyOf(wishes.topics()),
                 Set.of());
         ConsumerGroupHeartbeatResponse joined =
-                group.join(translate(client, wishes, group).build(), client, caller);
+                group.join(translate(client, wishes, group).build(), client, context);
         return new JoinGroupResponseBuilder()
                 .memberId(id)
                 .generationId(joined.memberEpoch())
@@ -138,12 +138,14 @@ final class MixedGroups {
 
     /** Handles a classic member's heartbeat, and makes it rejoin if its assignment has changed. */
     void heartbeat(ConsumerGroup group, HeartbeatRequest request) {
-        if (group.hasNews(new Identity(request.memberId(), request.groupInstanceId(), request.generationId()))) {
+        if (group.hasNewAssignment(
+                new Identity(request.memberId(), request.groupInstanceId(), request.generationId()))) {
             throw rebalance();
         }
     }
 
-    private static Refusal rebalance() {
-        return new Refusal(KafkaError.REBALANCE_IN_PROGRESS, "the member's assignment has changed, so it must rejoin");
+    private static ApiErrorException rebalance() {
+        return new ApiErrorException(
+                KafkaError.REBALANCE_IN_PROGRESS, "the member's assignment has changed, so it must rejoin");
     }
 }

@@ -5,7 +5,7 @@ import dev.wirecord.kafka.OffsetCommitRequest;
 import dev.wirecord.kafka.OffsetCommitResponse;
 import dev.wirecord.kafka.OffsetCommitResponseBuilder;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 
 /** Handles OffsetCommit. */
 final class OffsetCommits implements Handlers {
@@ -23,11 +23,11 @@ final class OffsetCommits implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(OffsetCommitRequest.class, this::commit);
+        apis.register(OffsetCommitRequest.class, this::commit);
     }
 
-    private OffsetCommitResponse commit(OffsetCommitRequest request, Caller caller) {
-        int version = caller.version();
+    private OffsetCommitResponse commit(OffsetCommitRequest request, MockRequestContext context) {
+        int version = context.version();
         OffsetStore.Terms terms = new OffsetStore.Terms(
                 version,
                 false,
@@ -36,7 +36,7 @@ final class OffsetCommits implements Handlers {
 
         return new OffsetCommitResponseBuilder()
                 .topics(store.commit(
-                        () -> access.require(caller, request.groupId()),
+                        () -> access.require(context, request.groupId()),
                         request,
                         terms,
                         (partition, offset) ->

@@ -8,9 +8,9 @@ import dev.wirecord.kafka.OffsetDeleteResponse.OffsetDeleteResponseTopic;
 import dev.wirecord.kafka.OffsetDeleteResponseBuilder;
 import dev.wirecord.kafka.OffsetDeleteResponse_OffsetDeleteResponsePartitionBuilder;
 import dev.wirecord.kafka.OffsetDeleteResponse_OffsetDeleteResponseTopicBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.GroupOffsets;
 import dev.wirecord.net.mock.group.Groups;
@@ -30,13 +30,13 @@ final class OffsetDeletions implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(OffsetDeleteRequest.class, this::delete);
+        apis.register(OffsetDeleteRequest.class, this::delete);
     }
 
-    private OffsetDeleteResponse delete(OffsetDeleteRequest request, Caller caller) {
-        Groups groups = access.requireNamed(caller, request.groupId());
+    private OffsetDeleteResponse delete(OffsetDeleteRequest request, MockRequestContext context) {
+        Groups groups = access.requireNamed(context, request.groupId());
         Group group = groups.find(request.groupId())
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new ApiErrorException(
                         KafkaError.GROUP_ID_NOT_FOUND, "group \"" + request.groupId() + "\" does not exist"));
         group.admitOffsetDeletion();
         GroupOffsets offsets = groups.offsets(request.groupId());
@@ -47,14 +47,14 @@ final class OffsetDeletions implements Handlers {
                 .build();
     }
 
-    private OffsetDeleteResponseTopic delete(OffsetDeleteRequestTopic asked, Group group, GroupOffsets offsets) {
+    private OffsetDeleteResponseTopic delete(OffsetDeleteRequestTopic requested, Group group, GroupOffsets offsets) {
         return new OffsetDeleteResponse_OffsetDeleteResponseTopicBuilder()
-                .name(asked.name())
-                .partitions(asked.partitions().stream()
+                .name(requested.name())
+                .partitions(requested.partitions().stream()
                         .map(partition -> new OffsetDeleteResponse_OffsetDeleteResponsePartitionBuilder()
                                 .partitionIndex(partition.partitionIndex())
                                 .errorCode(delete(
-                                                new TopicPartition(asked.name(), partition.partitionIndex()),
+                                                new TopicPartition(requested.name(), partition.partitionIndex()),
                                                 group,
                                                 offsets)
                                         .code())

@@ -18,9 +18,9 @@ import dev.wirecord.kafka.OffsetFetchResponse_OffsetFetchResponsePartitionBuilde
 import dev.wirecord.kafka.OffsetFetchResponse_OffsetFetchResponsePartitionsBuilder;
 import dev.wirecord.kafka.OffsetFetchResponse_OffsetFetchResponseTopicBuilder;
 import dev.wirecord.kafka.OffsetFetchResponse_OffsetFetchResponseTopicsBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.CommittedOffset;
 import dev.wirecord.net.mock.group.GroupOffsets;
 import dev.wirecord.net.mock.group.Groups;
@@ -57,14 +57,14 @@ final class OffsetFetches implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(OffsetFetchRequest.class, this::fetch);
+        apis.register(OffsetFetchRequest.class, this::fetch);
     }
 
-    private OffsetFetchResponse fetch(OffsetFetchRequest request, Caller caller) {
-        if (caller.version() >= FIRST_WITH_GROUPS) {
+    private OffsetFetchResponse fetch(OffsetFetchRequest request, MockRequestContext context) {
+        if (context.version() >= FIRST_WITH_GROUPS) {
             return new OffsetFetchResponseBuilder()
                     .groups(request.groups().stream()
-                            .map(group -> fetchOrFail(group, request.requireStable(), caller))
+                            .map(group -> fetchOrFail(group, request.requireStable(), context))
                             .toList())
                     .build();
         }
@@ -73,15 +73,15 @@ final class OffsetFetches implements Handlers {
                 .topics(request.topics() == null ? null : later(request.topics()))
                 .build();
         return new OffsetFetchResponseBuilder()
-                .topics(fetch(only, request.requireStable(), caller).stream()
+                .topics(fetch(only, request.requireStable(), context).stream()
                         .map(OffsetFetches::earlier)
                         .toList())
                 .build();
     }
 
     /** Converts the topics of a single-group request to the form of later versions. */
-    private static List<OffsetFetchRequestTopics> later(List<OffsetFetchRequestTopic> asked) {
-        return asked.stream()
+    private static List<OffsetFetchRequestTopics> later(List<OffsetFetchRequestTopic> requested) {
+        return requested.stream()
                 .map(topic -> new OffsetFetchRequest_OffsetFetchRequestTopicsBuilder()
                         .name(topic.name())
                         .partitionIndexes(topic.partitionIndexes())
@@ -105,28 +105,31 @@ final class OffsetFetches implements Handlers {
                 .build();
     }
 
-    private OffsetFetchResponseGroup fetchOrFail(OffsetFetchRequestGroup asked, boolean requiresStable, Caller caller) {
+    private OffsetFetchResponseGroup fetchOrFail(
+            OffsetFetchRequestGroup requested, boolean requiresStable, MockRequestContext context) {
         OffsetFetchResponse_OffsetFetchResponseGroupBuilder response =
-                new OffsetFetchResponse_OffsetFetchResponseGroupBuilder().groupId(asked.groupId());
+                new OffsetFetchResponse_OffsetFetchResponseGroupBuilder().groupId(requested.groupId());
         try {
-            return response.topics(fetch(asked, requiresStable, caller)).build();
-        } catch (Refusal e) {
+            return response.topics(fetch(requested, requiresStable, context)).build();
+        } catch (ApiErrorException e) {
             return response.errorCode(e.error().code()).build();
         }
     }
 
     private List<OffsetFetchResponseTopics> fetch(
-            OffsetFetchRequestGroup asked, boolean requiresStable, Caller caller) {
-        String memberId = asked.memberId() == null ? "" : asked.memberId();
-        Groups groups = access.require(caller, asked.groupId());
+            OffsetFetchRequestGroup requested, boolean requiresStable, MockRequestContext context) {
+        String memberId = requested.memberId() == null ? "" : requested.memberId();
+        Groups groups = access.require(context, requested.groupId());
         // Only a null member id means "not a member"; an empty one is checked like any other.
-        int epoch = "".equals(asked.memberId()) ? Math.max(0, asked.memberEpoch()) : asked.memberEpoch();
-        groups.find(asked.groupId()).ifPresent(group -> group.admitFetch(new Identity(memberId, null, epoch)));
-        Reading reading =
-                new Reading(groups.offsets(asked.groupId()), caller.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
-        return asked.topics() == null
+        int epoch = "".equals(requested.memberId()) ? Math.max(0, requested.memberEpoch()) : requested.memberEpoch();
+        groups.find(requested.groupId()).ifPresent(group -> group.admitFetch(new Identity(memberId, null, epoch)));
+        Reading reading = new Reading(
+                groups.offsets(requested.groupId()), context.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
+        return requested.topics() == null
                 ? all(reading)
-                : asked.topics().stream().map(topic -> fetch(topic, reading)).toList();
+                : requested.topics().stream()
+                        .map(topic -> fetch(topic, reading))
+                        .toList();
     }
 
     private List<OffsetFetchResponseTopics> all(Reading reading) {
@@ -139,14 +142,14 @@ final class OffsetFetches implements Handlers {
                 .toList();
     }
 
-    private OffsetFetchResponseTopics fetch(OffsetFetchRequestTopics asked, Reading reading) {
-        Optional<Topic> topic = reading.isById() ? topics.find(asked.topicId()) : topics.find(asked.name());
-        return topic.map(known -> describe(known, asked.partitionIndexes(), reading))
+    private OffsetFetchResponseTopics fetch(OffsetFetchRequestTopics requested, Reading reading) {
+        Optional<Topic> topic = reading.isById() ? topics.find(requested.topicId()) : topics.find(requested.name());
+        return topic.map(known -> describe(known, requested.partitionIndexes(), reading))
                 .orElseGet(() -> new OffsetFetchResponse_OffsetFetchResponseTopicsBuilder()
-                        .name(asked.name())
-                        .topicId(asked.topicId())
-                        .partitions(asked.partitionIndexes().stream()
-                                .map(partition -> answer(
+                        .name(requested.name())
+                        .topicId(requested.topicId())
+                        .partitions(requested.partitionIndexes().stream()
+                                .map(partition -> toResponse(
                                         partition,
                                         NONE,
                                         reading.isById() ? KafkaError.UNKNOWN_TOPIC_ID : KafkaError.NONE))
@@ -158,8 +161,8 @@ final class OffsetFetches implements Handlers {
         Stream<OffsetFetchResponsePartitions> found = partitions.stream().map(index -> {
             TopicPartition partition = new TopicPartition(topic.name(), index);
             return reading.requiresStable() && reading.offsets().isUnstable(partition)
-                    ? answer(index, NONE, KafkaError.UNSTABLE_OFFSET_COMMIT)
-                    : answer(index, reading.offsets().find(partition).orElse(NONE), KafkaError.NONE);
+                    ? toResponse(index, NONE, KafkaError.UNSTABLE_OFFSET_COMMIT)
+                    : toResponse(index, reading.offsets().find(partition).orElse(NONE), KafkaError.NONE);
         });
         return new OffsetFetchResponse_OffsetFetchResponseTopicsBuilder()
                 .name(topic.name())
@@ -168,7 +171,7 @@ final class OffsetFetches implements Handlers {
                 .build();
     }
 
-    private static OffsetFetchResponsePartitions answer(int partition, CommittedOffset offset, KafkaError error) {
+    private static OffsetFetchResponsePartitions toResponse(int partition, CommittedOffset offset, KafkaError error) {
         return new OffsetFetchResponse_OffsetFetchResponsePartitionsBuilder()
                 .partitionIndex(partition)
                 .committedOffset(offset.offset())

@@ -7,7 +7,7 @@ import dev.wirecord.kafka.OffsetCommitRequest.OffsetCommitRequestTopic;
 import dev.wirecord.kafka.OffsetCommitResponse.OffsetCommitResponseTopic;
 import dev.wirecord.kafka.OffsetCommitResponse_OffsetCommitResponsePartitionBuilder;
 import dev.wirecord.kafka.OffsetCommitResponse_OffsetCommitResponseTopicBuilder;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.group.CommittedOffset;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
@@ -47,7 +47,7 @@ final class OffsetStore {
     /**
      * Stores offsets, and returns the errors of all partitions. An unknown partition has its own error.
      *
-     * @param coordinator returns the groups, or throws a {@link Refusal} if the client may not commit
+     * @param coordinator returns the groups, or throws a {@link ApiErrorException} if the client may not commit
      * @param destination where the offsets of the group go
      */
     List<OffsetCommitResponseTopic> commit(
@@ -56,8 +56,8 @@ final class OffsetStore {
             Terms terms,
             BiConsumer<TopicPartition, CommittedOffset> destination) {
         List<TopicPartition> partitions = request.topics().stream()
-                .flatMap(asked -> find(asked, terms).stream()
-                        .flatMap(topic -> asked.partitions().stream()
+                .flatMap(requested -> find(requested, terms).stream()
+                        .flatMap(topic -> requested.partitions().stream()
                                 .filter(partition -> topic.partition(partition.partitionIndex())
                                         .isPresent())
                                 .map(partition -> new TopicPartition(topic.name(), partition.partitionIndex()))))
@@ -67,7 +67,7 @@ final class OffsetStore {
                 partitions.isEmpty() && !hasSession ? KafkaError.NONE : admit(coordinator, request, terms, partitions);
         if (partitions.isEmpty() && error != KafkaError.NONE) {
             // Kafka reports only the unknown topics. A client that outlives reset() would retry that until its timeout.
-            throw new Refusal(error, "the coordinator rejects the member or producer");
+            throw new ApiErrorException(error, "the coordinator rejects the member or producer");
         }
         return request.topics().stream()
                 .filter(topic -> !topic.partitions().isEmpty())
@@ -82,9 +82,9 @@ final class OffsetStore {
         try {
             Group group = find(coordinator.get(), request.groupId(), client, terms);
             group.admitCommit(client, terms.isTransactional(), terms.version(), partitions);
-            group.heard(request.memberId());
+            group.renewSession(request.memberId());
             return KafkaError.NONE;
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             // TxnOffsetCommit has STALE_MEMBER_EPOCH only in the versions with topic ids.
             boolean isDowngraded =
                     e.error() == KafkaError.STALE_MEMBER_EPOCH && terms.isTransactional() && !terms.hasTopicIds();
@@ -102,21 +102,21 @@ final class OffsetStore {
         });
     }
 
-    private Optional<Topic> find(OffsetCommitRequestTopic asked, Terms terms) {
-        return terms.hasTopicIds() ? topics.find(asked.topicId()) : topics.find(asked.name());
+    private Optional<Topic> find(OffsetCommitRequestTopic requested, Terms terms) {
+        return terms.hasTopicIds() ? topics.find(requested.topicId()) : topics.find(requested.name());
     }
 
     private OffsetCommitResponseTopic commit(
-            OffsetCommitRequestTopic asked,
+            OffsetCommitRequestTopic requested,
             Terms terms,
             KafkaError groupError,
             BiConsumer<TopicPartition, CommittedOffset> destination) {
-        Optional<Topic> topic = find(asked, terms);
+        Optional<Topic> topic = find(requested, terms);
         KafkaError missing = terms.hasTopicIds() ? KafkaError.UNKNOWN_TOPIC_ID : KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
         return new OffsetCommitResponse_OffsetCommitResponseTopicBuilder()
-                .name(asked.name())
-                .topicId(asked.topicId())
-                .partitions(asked.partitions().stream()
+                .name(requested.name())
+                .topicId(requested.topicId())
+                .partitions(requested.partitions().stream()
                         .map(partition -> new OffsetCommitResponse_OffsetCommitResponsePartitionBuilder()
                                 .partitionIndex(partition.partitionIndex())
                                 .errorCode(topic.map(known -> commit(known, partition, groupError, destination))

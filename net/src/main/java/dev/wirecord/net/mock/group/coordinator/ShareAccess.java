@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.group.coordinator;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.Acknowledgement;
@@ -21,8 +21,8 @@ record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings
 
     ShareGroup find(String groupId) {
         return lookUp(groupId)
-                .orElseThrow(() ->
-                        new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "share group \"" + groupId + "\" does not exist"));
+                .orElseThrow(() -> new ApiErrorException(
+                        KafkaError.GROUP_ID_NOT_FOUND, "share group \"" + groupId + "\" does not exist"));
     }
 
     /** Creates an empty share group. */

@@ -10,7 +10,7 @@ import dev.wirecord.kafka.ShareAcknowledgeResponseBuilder;
 import dev.wirecord.kafka.ShareAcknowledgeResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.Acknowledgement;
 import dev.wirecord.net.mock.group.share.ShareSession;
@@ -29,13 +29,13 @@ final class ShareAcknowledgements implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ShareAcknowledgeRequest.class, this::acknowledge);
+        apis.register(ShareAcknowledgeRequest.class, this::acknowledge);
     }
 
-    private ShareAcknowledgeResponse acknowledge(ShareAcknowledgeRequest request, Caller caller) {
+    private ShareAcknowledgeResponse acknowledge(ShareAcknowledgeRequest request, MockRequestContext context) {
         ShareSession session = shares.sessions()
                 .resume(
-                        ShareSessions.Owner.of(caller, request.groupId(), request.memberId()),
+                        ShareSessions.Owner.of(context, request.groupId(), request.memberId()),
                         request.shareSessionEpoch());
         List<ShareAcknowledgeTopicResponse> topics = request.topics().stream()
                 .map(topic -> new ShareAcknowledgeResponse_ShareAcknowledgeTopicResponseBuilder()

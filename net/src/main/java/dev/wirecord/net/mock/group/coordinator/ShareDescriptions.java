@@ -11,10 +11,10 @@ import dev.wirecord.kafka.ShareGroupDescribeResponse_AssignmentBuilder;
 import dev.wirecord.kafka.ShareGroupDescribeResponse_DescribedGroupBuilder;
 import dev.wirecord.kafka.ShareGroupDescribeResponse_MemberBuilder;
 import dev.wirecord.kafka.ShareGroupDescribeResponse_TopicPartitionsBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Operations;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.ShareGroup;
@@ -38,23 +38,23 @@ final class ShareDescriptions implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ShareGroupDescribeRequest.class, this::describe);
+        apis.register(ShareGroupDescribeRequest.class, this::describe);
     }
 
-    private ShareGroupDescribeResponse describe(ShareGroupDescribeRequest request, Caller caller) {
-        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_ASKED;
+    private ShareGroupDescribeResponse describe(ShareGroupDescribeRequest request, MockRequestContext context) {
+        int operations = request.includeAuthorizedOperations() ? Operations.ON_GROUP : Operations.NOT_REQUESTED;
         return new ShareGroupDescribeResponseBuilder()
                 .groups(request.groupIds().stream()
-                        .map(groupId -> describe(groupId, caller, operations))
+                        .map(groupId -> describe(groupId, context, operations))
                         .toList())
                 .build();
     }
 
-    private DescribedGroup describe(String groupId, Caller caller, int operations) {
+    private DescribedGroup describe(String groupId, MockRequestContext context, int operations) {
         ShareGroupDescribeResponse_DescribedGroupBuilder result =
                 new ShareGroupDescribeResponse_DescribedGroupBuilder().groupId(groupId);
         try {
-            Groups groups = access.requireNamed(caller, groupId);
+            Groups groups = access.requireNamed(context, groupId);
             return groups.find(groupId)
                     .filter(ShareGroup.class::isInstance)
                     .map(ShareGroup.class::cast)
@@ -69,7 +69,7 @@ final class ShareDescriptions implements Handlers {
                     .orElseGet(() -> result.errorCode(KafkaError.GROUP_ID_NOT_FOUND.code())
                             .errorMessage("share group \"" + groupId + "\" does not exist")
                             .build());
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code()).build();
         }
     }

@@ -10,10 +10,10 @@ import dev.wirecord.kafka.ShareFetchResponseBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_NodeEndpointBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_ShareFetchableTopicResponseBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Connection;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.Acknowledgement;
 import dev.wirecord.net.mock.group.share.ShareSession;
@@ -42,7 +42,7 @@ final class ShareFetches implements Handlers {
             ShareSession session,
             Map<TopicIdPartition, KafkaError> acknowledged,
             long deadline,
-            CompletableFuture<ShareFetchResponse> answer) {}
+            CompletableFuture<ShareFetchResponse> future) {}
 
     private final Access access;
     private final Topics topics;
@@ -58,14 +58,14 @@ final class ShareFetches implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answerLater(ShareFetchRequest.class, this::fetch);
+        apis.registerAsync(ShareFetchRequest.class, this::fetch);
     }
 
-    private CompletionStage<ShareFetchResponse> fetch(ShareFetchRequest request, Caller caller) {
+    private CompletionStage<ShareFetchResponse> fetch(ShareFetchRequest request, MockRequestContext context) {
         ShareSession session;
         try {
-            session = session(request, caller);
-        } catch (Refusal e) {
+            session = session(request, context);
+        } catch (ApiErrorException e) {
             // Clients open a new session after a top-level error, but give up if the error is in their partitions.
             return CompletableFuture.completedFuture(new ShareFetchResponseBuilder()
                     .errorCode(e.error().code())
@@ -86,17 +86,17 @@ final class ShareFetches implements Handlers {
             shares.sessions().close(session);
         }
         respondOrWait(fetch, false);
-        return fetch.answer();
+        return fetch.future();
     }
 
-    private ShareSession session(ShareFetchRequest request, Caller caller) {
-        ShareSessions.Owner owner = ShareSessions.Owner.of(caller, request.groupId(), request.memberId());
+    private ShareSession session(ShareFetchRequest request, MockRequestContext context) {
+        ShareSessions.Owner owner = ShareSessions.Owner.of(context, request.groupId(), request.memberId());
         if (access.groups().hasForgotten(owner.groupId())) {
-            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the mock was reset");
+            throw new ApiErrorException(KafkaError.SHARE_SESSION_NOT_FOUND, "the mock was reset");
         }
         if (request.isRenewAck()
                 && (request.maxBytes() | request.minBytes() | request.maxRecords() | request.maxWaitMs()) != 0) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_REQUEST,
                     "MaxBytes, MinBytes, MaxRecords and MaxWaitMs must be 0 with IsRenewAck");
         }
@@ -106,9 +106,10 @@ final class ShareFetches implements Handlers {
         if (request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> !partition.acknowledgementBatches().isEmpty())) {
-            throw new Refusal(KafkaError.INVALID_REQUEST, "a request that opens a share session cannot acknowledge");
+            throw new ApiErrorException(
+                    KafkaError.INVALID_REQUEST, "a request that opens a share session cannot acknowledge");
         }
-        return shares.sessions().open(owner, Connection.of(caller));
+        return shares.sessions().open(owner, Connection.of(context));
     }
 
     private void update(ShareSession session, ShareFetchRequest request) {
@@ -145,11 +146,11 @@ final class ShareFetches implements Handlers {
                 shares.sessions().isOpen(fetch.session()) && !fetch.request().isRenewAck();
         Map<TopicIdPartition, PartitionData> found =
                 reads ? reader.read(fetch.request(), fetch.session(), isRetry) : Map.of();
-        boolean hasNews = found.values().stream()
+        boolean hasNewAssignment = found.values().stream()
                 .anyMatch(
                         data -> data.errorCode() != 0 || !data.acquiredRecords().isEmpty());
-        if (!reads || hasNews || System.nanoTime() - fetch.deadline() >= 0) {
-            fetch.answer().complete(response(fetch.session(), listed(fetch, found)));
+        if (!reads || hasNewAssignment || System.nanoTime() - fetch.deadline() >= 0) {
+            fetch.future().complete(response(fetch.session(), listed(fetch, found)));
         } else {
             Future<?> unused = access.groups().after(PERIOD, () -> respondOrWait(fetch, true));
         }

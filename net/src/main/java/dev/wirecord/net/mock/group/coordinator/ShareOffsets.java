@@ -23,9 +23,9 @@ import dev.wirecord.kafka.DescribeShareGroupOffsetsResponseBuilder;
 import dev.wirecord.kafka.DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseGroupBuilder;
 import dev.wirecord.kafka.DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponsePartitionBuilder;
 import dev.wirecord.kafka.DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseTopicBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.ShareGroup;
@@ -50,31 +50,32 @@ final class ShareOffsets implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(DescribeShareGroupOffsetsRequest.class, this::describe)
-                .answer(AlterShareGroupOffsetsRequest.class, this::alter)
-                .answer(DeleteShareGroupOffsetsRequest.class, this::delete);
+        apis.register(DescribeShareGroupOffsetsRequest.class, this::describe)
+                .register(AlterShareGroupOffsetsRequest.class, this::alter)
+                .register(DeleteShareGroupOffsetsRequest.class, this::delete);
     }
 
-    private DescribeShareGroupOffsetsResponse describe(DescribeShareGroupOffsetsRequest request, Caller caller) {
+    private DescribeShareGroupOffsetsResponse describe(
+            DescribeShareGroupOffsetsRequest request, MockRequestContext context) {
         return new DescribeShareGroupOffsetsResponseBuilder()
                 .groups(request.groups().stream()
-                        .map(group -> describe(group, caller))
+                        .map(group -> describe(group, context))
                         .toList())
                 .build();
     }
 
     private DescribeShareGroupOffsetsResponseGroup describe(
-            DescribeShareGroupOffsetsRequestGroup asked, Caller caller) {
+            DescribeShareGroupOffsetsRequestGroup requested, MockRequestContext context) {
         DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseGroupBuilder result =
                 new DescribeShareGroupOffsetsResponse_DescribeShareGroupOffsetsResponseGroupBuilder()
-                        .groupId(asked.groupId());
+                        .groupId(requested.groupId());
         try {
-            access.requireNamed(caller, asked.groupId());
+            access.requireNamed(context, requested.groupId());
             // Kafka reads the share state without looking for the group.
-            Optional<ShareGroup> group = shares.lookUp(asked.groupId());
-            return result.topics(asked.topics() == null ? all(group) : some(group, asked))
+            Optional<ShareGroup> group = shares.lookUp(requested.groupId());
+            return result.topics(requested.topics() == null ? all(group) : some(group, requested))
                     .build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return result.errorCode(e.error().code())
                     .errorMessage(e.getMessage())
                     .build();
@@ -97,8 +98,8 @@ final class ShareOffsets implements Handlers {
     }
 
     private List<DescribeShareGroupOffsetsResponseTopic> some(
-            Optional<ShareGroup> group, DescribeShareGroupOffsetsRequestGroup asked) {
-        return asked.topics().stream()
+            Optional<ShareGroup> group, DescribeShareGroupOffsetsRequestGroup requested) {
+        return requested.topics().stream()
                 .map(wanted -> topics.find(wanted.topicName())
                         .map(topic -> describe(group, topic, wanted.partitions()))
                         .orElseGet(() ->
@@ -143,8 +144,8 @@ final class ShareOffsets implements Handlers {
                 .orElseGet(() -> missing(index));
     }
 
-    private AlterShareGroupOffsetsResponse alter(AlterShareGroupOffsetsRequest request, Caller caller) {
-        Groups groups = access.requireNamed(caller, request.groupId());
+    private AlterShareGroupOffsetsResponse alter(AlterShareGroupOffsetsRequest request, MockRequestContext context) {
+        Groups groups = access.requireNamed(context, request.groupId());
         ShareGroup group = groups.find(request.groupId()).isEmpty()
                 ? shares.create(request.groupId())
                 : requireEmpty(request.groupId());
@@ -158,18 +159,18 @@ final class ShareOffsets implements Handlers {
     private ShareGroup requireEmpty(String groupId) {
         ShareGroup group = shares.find(groupId);
         if (!group.isEmpty()) {
-            throw new Refusal(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
+            throw new ApiErrorException(KafkaError.NON_EMPTY_GROUP, "group \"" + groupId + "\" is not empty");
         }
         return group;
     }
 
-    private AlterShareGroupOffsetsResponseTopic alter(ShareGroup group, AlterShareGroupOffsetsRequestTopic asked) {
-        Optional<Topic> topic = topics.find(asked.topicName());
+    private AlterShareGroupOffsetsResponseTopic alter(ShareGroup group, AlterShareGroupOffsetsRequestTopic requested) {
+        Optional<Topic> topic = topics.find(requested.topicName());
         AlterShareGroupOffsetsResponse_AlterShareGroupOffsetsResponseTopicBuilder result =
                 new AlterShareGroupOffsetsResponse_AlterShareGroupOffsetsResponseTopicBuilder()
-                        .topicName(asked.topicName());
+                        .topicName(requested.topicName());
         topic.ifPresent(known -> result.topicId(known.id()));
-        return result.partitions(asked.partitions().stream()
+        return result.partitions(requested.partitions().stream()
                         .map(partition -> {
                             boolean exists = topic.flatMap(known -> known.partition(partition.partitionIndex()))
                                     .isPresent();
@@ -188,8 +189,8 @@ final class ShareOffsets implements Handlers {
                 .build();
     }
 
-    private DeleteShareGroupOffsetsResponse delete(DeleteShareGroupOffsetsRequest request, Caller caller) {
-        access.requireNamed(caller, request.groupId());
+    private DeleteShareGroupOffsetsResponse delete(DeleteShareGroupOffsetsRequest request, MockRequestContext context) {
+        access.requireNamed(context, request.groupId());
         ShareGroup group = requireEmpty(request.groupId());
         return new DeleteShareGroupOffsetsResponseBuilder()
                 .responses(request.topics().stream()

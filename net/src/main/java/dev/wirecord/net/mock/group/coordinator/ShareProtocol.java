@@ -4,9 +4,9 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ShareGroupHeartbeatRequest;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponse;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponseBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.share.ShareGroup;
@@ -25,24 +25,24 @@ final class ShareProtocol implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ShareGroupHeartbeatRequest.class, this::heartbeat);
+        apis.register(ShareGroupHeartbeatRequest.class, this::heartbeat);
     }
 
-    private ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, Caller caller) {
-        access.heartbeats().add(request.groupId(), request.memberId(), caller);
+    private ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, MockRequestContext context) {
+        access.heartbeats().add(request.groupId(), request.memberId(), context);
         try {
             if (request.groupId().isEmpty()
                     || request.memberId().isEmpty()
                     || request.memberEpoch() < -1
                     || (request.memberEpoch() == 0 && request.subscribedTopicNames() == null)) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REQUEST,
                         "GroupId and MemberId must not be empty, MemberEpoch must be at least -1,"
                                 + " and SubscribedTopicNames must be set when joining");
             }
-            Groups groups = access.require(caller, request.groupId());
-            return find(groups, request).heartbeat(request, caller);
-        } catch (Refusal e) {
+            Groups groups = access.require(context, request.groupId());
+            return find(groups, request).heartbeat(request, context);
+        } catch (ApiErrorException e) {
             return new ShareGroupHeartbeatResponseBuilder()
                     .errorCode(e.error().code())
                     .errorMessage(e.getMessage())

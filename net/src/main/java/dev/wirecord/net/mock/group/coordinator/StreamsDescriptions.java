@@ -6,17 +6,17 @@ import dev.wirecord.kafka.StreamsGroupDescribeResponse;
 import dev.wirecord.kafka.StreamsGroupDescribeResponseBuilder;
 import dev.wirecord.kafka.StreamsGroupDescribeResponse_DescribedGroupBuilder;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 
 /** Reports that no streams group (KIP-1071) exists, because the mock does not support joining one. */
 final class StreamsDescriptions implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(StreamsGroupDescribeRequest.class, this::describe);
+        apis.register(StreamsGroupDescribeRequest.class, this::describe);
     }
 
-    private StreamsGroupDescribeResponse describe(StreamsGroupDescribeRequest request, Caller caller) {
+    private StreamsGroupDescribeResponse describe(StreamsGroupDescribeRequest request, MockRequestContext context) {
         return new StreamsGroupDescribeResponseBuilder()
                 .groups(request.groupIds().stream()
                         .map(id -> new StreamsGroupDescribeResponse_DescribedGroupBuilder()

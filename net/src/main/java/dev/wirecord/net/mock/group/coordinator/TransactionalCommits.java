@@ -14,10 +14,10 @@ import dev.wirecord.kafka.TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic;
 import dev.wirecord.kafka.TxnOffsetCommitResponseBuilder;
 import dev.wirecord.kafka.TxnOffsetCommitResponse_TxnOffsetCommitResponsePartitionBuilder;
 import dev.wirecord.kafka.TxnOffsetCommitResponse_TxnOffsetCommitResponseTopicBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.OffsetTransactions;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.List;
@@ -46,32 +46,32 @@ final class TransactionalCommits implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(TxnOffsetCommitRequest.class, this::commit);
+        apis.register(TxnOffsetCommitRequest.class, this::commit);
     }
 
-    private Groups requireTransaction(TxnOffsetCommitRequest request, Caller caller) {
-        Groups groups = access.requireNamed(caller, request.groupId());
+    private Groups requireTransaction(TxnOffsetCommitRequest request, MockRequestContext context) {
+        Groups groups = access.requireNamed(context, request.groupId());
         KafkaError error = transactions.admit(
                 request.transactionalId(),
                 request.producerId(),
                 request.producerEpoch(),
                 request.groupId(),
-                caller.version() >= FIRST_THAT_ADDS_GROUPS);
+                context.version() >= FIRST_THAT_ADDS_GROUPS);
         if (error != KafkaError.NONE) {
-            throw new Refusal(
-                    VersionedErrors.ofVerification(error, caller.version() >= FIRST_WITH_ABORTABLE),
+            throw new ApiErrorException(
+                    VersionedErrors.ofVerification(error, context.version() >= FIRST_WITH_ABORTABLE),
                     "the offsets are not part of an ongoing transaction of the producer");
         }
         return groups;
     }
 
-    private TxnOffsetCommitResponse commit(TxnOffsetCommitRequest request, Caller caller) {
-        boolean hasTopicIds = caller.version() >= FIRST_WITH_TOPIC_IDS;
+    private TxnOffsetCommitResponse commit(TxnOffsetCommitRequest request, MockRequestContext context) {
+        boolean hasTopicIds = context.version() >= FIRST_WITH_TOPIC_IDS;
         KafkaError unknownGroup = hasTopicIds ? KafkaError.GROUP_ID_NOT_FOUND : KafkaError.ILLEGAL_GENERATION;
         List<OffsetCommitResponseTopic> results = store.commit(
-                () -> requireTransaction(request, caller),
+                () -> requireTransaction(request, context),
                 plain(request),
-                new OffsetStore.Terms(caller.version(), true, hasTopicIds, unknownGroup),
+                new OffsetStore.Terms(context.version(), true, hasTopicIds, unknownGroup),
                 (partition, offset) -> access.groups()
                         .offsets(request.groupId())
                         .commitLater(request.producerId(), partition, offset));

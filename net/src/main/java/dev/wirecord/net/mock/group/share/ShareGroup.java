@@ -6,8 +6,8 @@ import dev.wirecord.kafka.ShareGroupHeartbeatResponse;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponseBuilder;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponse_AssignmentBuilder;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponse_TopicPartitionsBuilder;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.Client;
@@ -83,9 +83,9 @@ public final class ShareGroup implements Group {
     /**
      * Handles a heartbeat, including those that join or leave.
      *
-     * @throws Refusal if the member must rejoin
+     * @throws ApiErrorException if the member must rejoin
      */
-    public ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, Caller caller) {
+    public ShareGroupHeartbeatResponse heartbeat(ShareGroupHeartbeatRequest request, MockRequestContext context) {
         if (request.memberEpoch() == LEAVING) {
             remove(require(request.memberId()));
             return new ShareGroupHeartbeatResponseBuilder()
@@ -96,10 +96,11 @@ public final class ShareGroup implements Group {
         boolean isJoining = request.memberEpoch() == JOINING;
         boolean isNew = isJoining && !members.containsKey(request.memberId());
         Member member = isJoining
-                ? members.computeIfAbsent(request.memberId(), id -> new Member(id, Client.of(caller), new Alarm(timer)))
+                ? members.computeIfAbsent(
+                        request.memberId(), id -> new Member(id, Client.of(context), new Alarm(timer)))
                 : require(request.memberId());
         if (!isJoining && request.memberEpoch() > member.epoch) {
-            throw new Refusal(KafkaError.FENCED_MEMBER_EPOCH, "member epoch must be " + member.epoch);
+            throw new ApiErrorException(KafkaError.FENCED_MEMBER_EPOCH, "member epoch must be " + member.epoch);
         }
         member.rackId = request.rackId() == null ? member.rackId : request.rackId();
         Set<String> now =
@@ -120,8 +121,8 @@ public final class ShareGroup implements Group {
 
     private Member require(String memberId) {
         return Optional.ofNullable(members.get(memberId))
-                .orElseThrow(() ->
-                        new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
+                .orElseThrow(() -> new ApiErrorException(
+                        KafkaError.UNKNOWN_MEMBER_ID, "member \"" + memberId + "\" is not in the group"));
     }
 
     /** Removes a member without its records, which it can still acknowledge in its share sessions. */
@@ -296,29 +297,29 @@ public final class ShareGroup implements Group {
     @Override
     public void admitCommit(
             Identity client, boolean isTransactional, int version, Collection<TopicPartition> partitions) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void admitFetch(Identity client) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void admitOffsetDeletion() {
-        throw refusal();
+        throw rejection();
     }
 
-    private static Refusal refusal() {
-        return new Refusal(KafkaError.GROUP_ID_NOT_FOUND, "share groups do not commit offsets");
+    private static ApiErrorException rejection() {
+        return new ApiErrorException(KafkaError.GROUP_ID_NOT_FOUND, "share groups do not commit offsets");
     }
 
     @Override
-    public void heard(String memberId) {}
+    public void renewSession(String memberId) {}
 
     @Override
     public void leave(String memberId, @Nullable String instanceId) {
-        throw new Refusal(KafkaError.UNKNOWN_MEMBER_ID, "share groups have no static members");
+        throw new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "share groups have no static members");
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class SharePartition {
             if (!isFree(offset)) {
                 continue;
             }
-            if (!deliveries.containsKey(offset) && deliveries.size() >= now.mostLocks()) {
+            if (!deliveries.containsKey(offset) && deliveries.size() >= now.maxLocks()) {
                 break;
             }
             left--;
@@ -115,7 +115,7 @@ public final class SharePartition {
     }
 
     private void release(Delivery delivery) {
-        boolean isLast = delivery.count >= settings.get().mostDeliveries();
+        boolean isLast = delivery.count >= settings.get().maxDeliveries();
         delivery.end(isLast ? DeliveryState.REJECTED : DeliveryState.RELEASED);
     }
 

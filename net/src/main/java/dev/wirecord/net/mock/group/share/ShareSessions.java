@@ -1,10 +1,10 @@
 package dev.wirecord.net.mock.group.share;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Connection;
 import dev.wirecord.net.mock.Connections;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Groups;
 import java.util.HashMap;
 import java.util.List;
@@ -28,17 +28,17 @@ public final class ShareSessions {
         /**
          * Returns the owner that a request names.
          *
-         * @throws Refusal if the group id or member id is invalid
+         * @throws ApiErrorException if the group id or member id is invalid
          */
-        public static Owner of(Caller caller, @Nullable String groupId, @Nullable String memberId) {
+        public static Owner of(MockRequestContext context, @Nullable String groupId, @Nullable String memberId) {
             if (groupId == null) {
-                throw new Refusal(KafkaError.INVALID_REQUEST, "group id must not be null");
+                throw new ApiErrorException(KafkaError.INVALID_REQUEST, "group id must not be null");
             }
             if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
-                throw new Refusal(
+                throw new ApiErrorException(
                         KafkaError.INVALID_REQUEST, "member id must have 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
             }
-            return new Owner(caller.broker(), groupId, memberId);
+            return new Owner(context.broker(), groupId, memberId);
         }
     }
 
@@ -56,11 +56,11 @@ public final class ShareSessions {
     /**
      * Opens a session. If it replaces one, the member keeps its records.
      *
-     * @throws Refusal if the connection is closed, because nothing would end the session then
+     * @throws ApiErrorException if the connection is closed, because nothing would end the session then
      */
     public ShareSession open(Owner owner, Connection connection) {
         if (!connections.isOpen(connection)) {
-            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the connection is closed");
+            throw new ApiErrorException(KafkaError.SHARE_SESSION_NOT_FOUND, "the connection is closed");
         }
         ShareSession session = new ShareSession(owner, connection);
         sessions.put(owner, session);
@@ -70,18 +70,20 @@ public final class ShareSessions {
     /**
      * Returns the session for a subsequent or final request.
      *
-     * @throws Refusal if there is no session, or it expects another epoch
+     * @throws ApiErrorException if there is no session, or it expects another epoch
      */
     public ShareSession resume(Owner owner, int epoch) {
         if (epoch == ShareSession.INITIAL_EPOCH) {
-            throw new Refusal(KafkaError.INVALID_SHARE_SESSION_EPOCH, "only ShareFetch can open a share session");
+            throw new ApiErrorException(
+                    KafkaError.INVALID_SHARE_SESSION_EPOCH, "only ShareFetch can open a share session");
         }
         ShareSession session = sessions.get(owner);
         if (session == null) {
-            throw new Refusal(KafkaError.SHARE_SESSION_NOT_FOUND, "the member has no share session");
+            throw new ApiErrorException(KafkaError.SHARE_SESSION_NOT_FOUND, "the member has no share session");
         }
         if (epoch != ShareSession.FINAL_EPOCH && !session.advance(epoch)) {
-            throw new Refusal(KafkaError.INVALID_SHARE_SESSION_EPOCH, "unexpected share session epoch " + epoch);
+            throw new ApiErrorException(
+                    KafkaError.INVALID_SHARE_SESSION_EPOCH, "unexpected share session epoch " + epoch);
         }
         return session;
     }

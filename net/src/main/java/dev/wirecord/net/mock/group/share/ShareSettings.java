@@ -9,8 +9,8 @@ import java.time.Duration;
  *
  * @param members the heartbeat interval and session timeout
  * @param recordLock the duration of an acquisition lock
- * @param mostDeliveries the delivery count limit
- * @param mostLocks the maximum number of record locks per partition
+ * @param maxDeliveries the delivery count limit
+ * @param maxLocks the maximum number of record locks per partition
  * @param backlog the maximum age of the existing records that a new group reads
  * @param readsCommitted whether the isolation level is read_committed
  * @param canRenew whether members may renew acquisition locks
@@ -18,8 +18,8 @@ import java.time.Duration;
 public record ShareSettings(
         ConsumerSettings members,
         Duration recordLock,
-        int mostDeliveries,
-        int mostLocks,
+        int maxDeliveries,
+        int maxLocks,
         Duration backlog,
         boolean readsCommitted,
         boolean canRenew) {

@@ -15,8 +15,8 @@ import dev.wirecord.kafka.SyncGroupRequest.SyncGroupRequestAssignment;
 import dev.wirecord.kafka.SyncGroupRequestBuilder;
 import dev.wirecord.kafka.SyncGroupRequest_SyncGroupRequestAssignmentBuilder;
 import dev.wirecord.kafka.SyncGroupResponse;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.ManualTimer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ class ClassicGroupTest {
     }
 
     private CompletableFuture<JoinGroupResponse> join(JoinGroupRequestBuilder request) {
-        return group.join(request.build(), new Caller(1, 9, "client", "/127.0.0.1"))
+        return group.join(request.build(), new MockRequestContext(1, 9, "client", "/127.0.0.1"))
                 .toCompletableFuture();
     }
 
@@ -85,7 +85,7 @@ class ClassicGroupTest {
     }
 
     private static void assertRefused(KafkaError error, Executable request) {
-        assertEquals(error, assertThrows(Refusal.class, request).error());
+        assertEquals(error, assertThrows(ApiErrorException.class, request).error());
     }
 
     /** A group with one member, who has its assignment. */
@@ -232,12 +232,12 @@ class ClassicGroupTest {
     void newGroupsWaitForMoreMembers() throws Exception {
         ClassicGroup patient = new ClassicGroup(
                 timer, new ClassicSettings(Duration.ofSeconds(3), Duration.ZERO, Duration.ofMinutes(30)));
-        Caller caller = new Caller(1, 3, "client", "/127.0.0.1");
+        MockRequestContext context = new MockRequestContext(1, 3, "client", "/127.0.0.1");
         CompletableFuture<JoinGroupResponse> one =
-                patient.join(request("", "range").build(), caller).toCompletableFuture();
+                patient.join(request("", "range").build(), context).toCompletableFuture();
         timer.pass(Duration.ofSeconds(2));
         CompletableFuture<JoinGroupResponse> two =
-                patient.join(request("", "range").build(), caller).toCompletableFuture();
+                patient.join(request("", "range").build(), context).toCompletableFuture();
         timer.pass(Duration.ofSeconds(3));
         assertFalse(one.isDone());
         timer.pass(Duration.ofSeconds(1));

@@ -10,8 +10,8 @@ import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest.TopicPartitions;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequestBuilder;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest_TopicPartitionsBuilder;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse;
-import dev.wirecord.net.mock.Caller;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.ManualTimer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ class ConsumerGroupTest {
             new ConsumerGroup(timer, () -> new ConsumerSettings(Duration.ofSeconds(5), SESSION), () -> topics);
 
     private ConsumerGroupHeartbeatResponse send(ConsumerGroupHeartbeatRequestBuilder request) {
-        return group.heartbeat(request.build(), new Caller(1, 1, "client", "127.0.0.1:4711"));
+        return group.heartbeat(request.build(), new MockRequestContext(1, 1, "client", "127.0.0.1:4711"));
     }
 
     private ConsumerGroupHeartbeatResponse join(String member) {
@@ -62,7 +62,7 @@ class ConsumerGroupTest {
     }
 
     private static void assertRefused(KafkaError error, Executable request) {
-        assertEquals(error, assertThrows(Refusal.class, request).error());
+        assertEquals(error, assertThrows(ApiErrorException.class, request).error());
     }
 
     @Test
@@ -76,9 +76,9 @@ class ConsumerGroupTest {
         assertEquals(List.of(), partitions(second));
         assertEquals("Reconciling", group.state());
 
-        ConsumerGroupHeartbeatResponse asked = send(beat("one", first.memberEpoch()));
-        assertEquals(first.memberEpoch(), asked.memberEpoch());
-        List<Integer> kept = partitions(asked);
+        ConsumerGroupHeartbeatResponse requested = send(beat("one", first.memberEpoch()));
+        assertEquals(first.memberEpoch(), requested.memberEpoch());
+        List<Integer> kept = partitions(requested);
         assertEquals(2, kept.size());
         assertNull(send(beat("two", second.memberEpoch())).assignment());
 

@@ -7,15 +7,15 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatRequestBuilder;
 import dev.wirecord.kafka.ConsumerGroupHeartbeatResponse;
 import dev.wirecord.kafka.OffsetFetchRequestBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Node;
-import dev.wirecord.net.mock.Refusal;
 import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.GroupSnapshot;
@@ -68,7 +68,7 @@ class GroupCoordinatorTest {
                     .subscribedTopicNames(List.of("orders"))
                     .topicPartitions(List.of());
         }
-        return apis.handle(request.build(), new Caller(1, 1, clientId, "127.0.0.1:4711"))
+        return apis.handle(request.build(), new MockRequestContext(1, 1, clientId, "127.0.0.1:4711"))
                 .orElseThrow()
                 .toCompletableFuture();
     }
@@ -117,12 +117,12 @@ class GroupCoordinatorTest {
         cluster.moveCoordinator(Coordination.GROUP, "readers", 2);
 
         assertEquals(KafkaError.NOT_COORDINATOR.code(), beat("one", 0).errorCode());
-        Refusal refusal = assertThrows(
-                Refusal.class,
+        ApiErrorException rejection = assertThrows(
+                ApiErrorException.class,
                 () -> apis.handle(
                         new OffsetFetchRequestBuilder().groupId("readers").build(),
-                        new Caller(1, 7, "one", "127.0.0.1:4711")));
-        assertEquals(KafkaError.NOT_COORDINATOR, refusal.error());
+                        new MockRequestContext(1, 7, "one", "127.0.0.1:4711")));
+        assertEquals(KafkaError.NOT_COORDINATOR, rejection.error());
     }
 
     @Test

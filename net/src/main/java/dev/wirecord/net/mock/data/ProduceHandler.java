@@ -14,13 +14,13 @@ import dev.wirecord.kafka.ProduceResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.ProduceResponse_NodeEndpointBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
+import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Duplicates;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.VersionedErrors;
 import dev.wirecord.net.mock.log.Append;
 import dev.wirecord.net.mock.log.BatchCheck;
@@ -38,7 +38,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Handles Produce. Replication is immediate, so all acks levels behave alike. */
-public final class Producing implements Behaviour {
+public final class ProduceHandler implements ApiHandler {
 
     /** The value of {@code acks=all}. */
     private static final int ALL = -1;
@@ -53,7 +53,8 @@ public final class Producing implements Behaviour {
     private static final int FIRST_THAT_ADDS_PARTITIONS = 12;
 
     /** The producer of a request. The transactional id is null unless it is transactional. */
-    private record Writer(Caller caller, int acks, @Nullable String transactionalId) {}
+    private record Writer(
+            MockRequestContext context, int acks, @Nullable String transactionalId) {}
 
     /** A topic in a request, which has either its name or its id. */
     private record TopicKey(String name, UUID id) {}
@@ -64,7 +65,7 @@ public final class Producing implements Behaviour {
     private final Transactions transactions;
 
     /** Creates the handler for a cluster. */
-    public Producing(Cluster cluster, Topics topics, Clock clock, Transactions transactions) {
+    public ProduceHandler(Cluster cluster, Topics topics, Clock clock, Transactions transactions) {
         this.transactions = transactions;
         this.cluster = cluster;
         this.topics = topics;
@@ -73,14 +74,14 @@ public final class Producing implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answer(ProduceRequest.class, this::produce);
+        apis.register(ProduceRequest.class, this::produce);
     }
 
     @Override
     public void reset() {}
 
-    private ProduceResponse produce(ProduceRequest request, Caller caller) {
-        Writer writer = new Writer(caller, request.acks(), request.transactionalId());
+    private ProduceResponse produce(ProduceRequest request, MockRequestContext context) {
+        Writer writer = new Writer(context, request.acks(), request.transactionalId());
         List<TopicProduceResponse> responses = Duplicates.mergeTopics(
                         request.topicData(),
                         topic -> new TopicKey(topic.name(), topic.topicId()),
@@ -94,11 +95,11 @@ public final class Producing implements Behaviour {
                 .filter(partition -> partition.errorCode() != KafkaError.NONE.code())
                 .findFirst();
         if (request.acks() == 0 && failed.isPresent()) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.of(failed.get().errorCode()).orElseThrow(),
                     "a Produce request with acks=0 failed, so the connection is closed");
         }
-        boolean needsLeaders = caller.version() >= FIRST_WITH_LEADERS && hasMoved(responses);
+        boolean needsLeaders = context.version() >= FIRST_WITH_LEADERS && hasMoved(responses);
         return new ProduceResponseBuilder()
                 .responses(responses)
                 .nodeEndpoints(needsLeaders ? endpoints() : List.of())
@@ -122,7 +123,7 @@ public final class Producing implements Behaviour {
     }
 
     private TopicProduceResponse produce(TopicKey key, List<PartitionProduceData> partitions, Writer writer) {
-        boolean isById = writer.caller().version() >= FIRST_WITH_TOPIC_IDS;
+        boolean isById = writer.context().version() >= FIRST_WITH_TOPIC_IDS;
         Optional<Topic> topic = isById ? topics.find(key.id()) : topics.find(key.name());
         KafkaError missing = isById
                 ? KafkaError.UNKNOWN_TOPIC_ID
@@ -150,14 +151,14 @@ public final class Producing implements Behaviour {
         RecordBatch batch;
         try {
             batch = BatchCheck.only(records);
-            requireKnownCompression(batch, writer.caller().version());
+            requireKnownCompression(batch, writer.context().version());
             requireWritable(topic, writer.acks());
-            KafkaError error = partition.check(writer.caller().broker(), -1);
+            KafkaError error = partition.check(writer.context().broker(), -1);
             if (error != KafkaError.NONE) {
-                return moved(partition, error, writer.caller().version());
+                return moved(partition, error, writer.context().version());
             }
             requireTransaction(batch, writer, topic.name(), data.index());
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return failure(data.index(), e.error()).errorMessage(e.getMessage()).build();
         } catch (CorruptBatchException e) {
             return failure(data.index(), KafkaError.CORRUPT_MESSAGE)
@@ -180,20 +181,21 @@ public final class Producing implements Behaviour {
                     .logAppendTimeMs(append.appendTime())
                     .logStartOffset(append.logStart())
                     .build();
-        } catch (Refusal e) {
+        } catch (ApiErrorException e) {
             return rejected(partition, e);
         } catch (CorruptBatchException e) {
-            return rejected(partition, new Refusal(KafkaError.CORRUPT_MESSAGE, String.valueOf(e.getMessage())));
+            return rejected(
+                    partition, new ApiErrorException(KafkaError.CORRUPT_MESSAGE, String.valueOf(e.getMessage())));
         }
     }
 
-    private static PartitionProduceResponse rejected(Partition partition, Refusal refusal) {
-        KafkaError error = refusal.error();
+    private static PartitionProduceResponse rejected(Partition partition, ApiErrorException rejection) {
+        KafkaError error = rejection.error();
         boolean hasLogStart = error != KafkaError.CORRUPT_MESSAGE && error != KafkaError.MESSAGE_TOO_LARGE;
         var response = failure(partition.index(), error)
-                .errorMessage(refusal.getMessage())
+                .errorMessage(rejection.getMessage())
                 .logStartOffset(hasLogStart ? partition.log().startOffset() : -1);
-        if (refusal instanceof InvalidRecords invalid) {
+        if (rejection instanceof InvalidRecords invalid) {
             response.recordErrors(invalid.errors().stream()
                     .map(record -> new ProduceResponse_BatchIndexAndErrorMessageBuilder()
                             .batchIndex(record.index())
@@ -206,10 +208,10 @@ public final class Producing implements Behaviour {
 
     private static void requireWritable(Topic topic, int acks) {
         if (acks < ALL || acks > 1) {
-            throw new Refusal(KafkaError.INVALID_REQUIRED_ACKS, "acks must be -1, 0 or 1, but was " + acks);
+            throw new ApiErrorException(KafkaError.INVALID_REQUIRED_ACKS, "acks must be -1, 0 or 1, but was " + acks);
         }
         if (Topic.isInternal(topic.name())) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_TOPIC_EXCEPTION, "cannot produce to the internal topic " + topic.name());
         }
     }
@@ -232,7 +234,7 @@ public final class Producing implements Behaviour {
         int required =
                 Math.min(topic.settings().minInSync(), partition.replicas().size());
         if (acks == ALL && inSync < required) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.NOT_ENOUGH_REPLICAS,
                     "the partition has " + inSync + " in-sync replicas, but min.insync.replicas is "
                             + topic.settings().minInSync());
@@ -241,7 +243,7 @@ public final class Producing implements Behaviour {
 
     private static void requireKnownCompression(RecordBatch batch, int version) {
         if (version < FIRST_WITH_ZSTD && batch.compression() == Compression.ZSTD) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.UNSUPPORTED_COMPRESSION_TYPE,
                     "zstd compression requires Produce v" + FIRST_WITH_ZSTD + " or later");
         }
@@ -252,16 +254,16 @@ public final class Producing implements Behaviour {
             return;
         }
         if (writer.transactionalId() == null) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                     "a transactional batch requires a transactional id in the request");
         }
-        boolean adds = writer.caller().version() >= FIRST_THAT_ADDS_PARTITIONS;
+        boolean adds = writer.context().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
                 writer.transactionalId(), batch.producerId(), batch.producerEpoch(), topic, partition, adds);
         if (error != KafkaError.NONE) {
-            throw new Refusal(
-                    VersionedErrors.ofVerification(error, writer.caller().version() >= FIRST_WITH_ABORTABLE),
+            throw new ApiErrorException(
+                    VersionedErrors.ofVerification(error, writer.context().version() >= FIRST_WITH_ABORTABLE),
                     error == KafkaError.PRODUCER_FENCED
                             ? "the producer is fenced: a newer producer uses the transactional id \""
                                     + writer.transactionalId() + "\", or the transaction timed out"

@@ -3,7 +3,7 @@ package dev.wirecord.net.mock.config;
 import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -21,46 +21,47 @@ import org.jspecify.annotations.Nullable;
  * @param largest the maximum, for numeric types only
  * @param allowed the valid values; empty if they are unrestricted
  */
-public record Option(
+public record ConfigDefinition(
         String name,
         @Nullable String brokerName,
-        OptionType type,
+        ConfigType type,
         @Nullable String defaultValue,
         double smallest,
         double largest,
         Set<String> allowed) {
 
     /** Defines a numeric config with a minimum. */
-    public static Option number(
-            String name, @Nullable String brokerName, OptionType type, @Nullable String value, double smallest) {
-        return new Option(name, brokerName, type, value, smallest, Double.MAX_VALUE, Set.of());
+    public static ConfigDefinition number(
+            String name, @Nullable String brokerName, ConfigType type, @Nullable String value, double smallest) {
+        return new ConfigDefinition(name, brokerName, type, value, smallest, Double.MAX_VALUE, Set.of());
     }
 
     /** Defines a boolean, string or list config. */
-    public static Option words(
-            String name, @Nullable String brokerName, OptionType type, @Nullable String value, String... allowed) {
-        return new Option(name, brokerName, type, value, 0, 0, Set.of(allowed));
+    public static ConfigDefinition words(
+            String name, @Nullable String brokerName, ConfigType type, @Nullable String value, String... allowed) {
+        return new ConfigDefinition(name, brokerName, type, value, 0, 0, Set.of(allowed));
     }
 
     /** Returns this definition with a maximum. */
-    public Option atMost(double newLargest) {
-        return new Option(name, brokerName, type, defaultValue, smallest, newLargest, allowed);
+    public ConfigDefinition atMost(double newLargest) {
+        return new ConfigDefinition(name, brokerName, type, defaultValue, smallest, newLargest, allowed);
     }
 
     /** Returns the definition of this config's broker default. */
-    Option ofBroker() {
-        String value = BrokerOptions.WITHOUT_DEFAULT.contains(requireNonNull(brokerName)) ? null : defaultValue;
-        return new Option(brokerName, null, type, value, smallest, largest, allowed);
+    ConfigDefinition ofBroker() {
+        String value =
+                BrokerConfigDefinitions.WITHOUT_DEFAULT.contains(requireNonNull(brokerName)) ? null : defaultValue;
+        return new ConfigDefinition(brokerName, null, type, value, smallest, largest, allowed);
     }
 
     /**
      * Validates a value.
      *
-     * @throws Refusal if it is invalid
+     * @throws ApiErrorException if it is invalid
      */
     void require(String value) {
         if (!accepts(value)) {
-            throw new Refusal(
+            throw new ApiErrorException(
                     KafkaError.INVALID_CONFIG, name + " must be " + expected() + ", but was \"" + value + "\"");
         }
     }

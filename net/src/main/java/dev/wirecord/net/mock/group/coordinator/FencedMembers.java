@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock.group.coordinator;
 
-import dev.wirecord.net.mock.Caller;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Client;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
@@ -17,41 +17,42 @@ import java.util.function.Supplier;
  * Delays the rejoin of fenced members until the others own all partitions. Clients rejoin at once, so a test would
  * otherwise never see the takeover.
  */
-final class Expulsions {
+final class FencedMembers {
 
     private static final Duration PERIOD = Duration.ofMillis(20);
 
     /** Below the clients' request timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private record Expelled(String groupId, Client client) {}
+    private record Fenced(String groupId, Client client) {}
 
     private final Groups groups;
-    private final Map<Expelled, Long> ends = new HashMap<>();
-    private final Map<Expelled, Runnable> waiting = new HashMap<>();
+    private final Map<Fenced, Long> ends = new HashMap<>();
+    private final Map<Fenced, Runnable> waiting = new HashMap<>();
 
-    Expulsions(Groups groups) {
+    FencedMembers(Groups groups) {
         this.groups = groups;
     }
 
     /** Records that a client has just been fenced. */
     void add(String groupId, Client client) {
-        ends.put(new Expelled(groupId, client), System.nanoTime() + LIMIT.toNanos());
+        ends.put(new Fenced(groupId, client), System.nanoTime() + LIMIT.toNanos());
     }
 
     /** Runs a join now, or for a fenced client when the others have taken over. */
-    <R> CompletionStage<R> join(String groupId, Caller caller, Supplier<? extends CompletionStage<R>> join) {
-        Expelled client = new Expelled(groupId, Client.of(caller));
+    <R> CompletionStage<R> join(
+            String groupId, MockRequestContext context, Supplier<? extends CompletionStage<R>> join) {
+        Fenced client = new Fenced(groupId, Client.of(context));
         if (isOver(client)) {
             return join.get();
         }
-        CompletableFuture<R> answer = new CompletableFuture<>();
-        waiting.put(client, () -> join.get().thenAccept(answer::complete));
+        CompletableFuture<R> future = new CompletableFuture<>();
+        waiting.put(client, () -> join.get().thenAccept(future::complete));
         lookLater(client);
-        return answer;
+        return future;
     }
 
-    private boolean isOver(Expelled client) {
+    private boolean isOver(Fenced client) {
         boolean isOver = !ends.containsKey(client)
                 || System.nanoTime() > ends.get(client)
                 || groups.find(client.groupId()).map(Group::isSettled).orElse(true);
@@ -61,7 +62,7 @@ final class Expulsions {
         return isOver;
     }
 
-    private void lookLater(Expelled client) {
+    private void lookLater(Fenced client) {
         Future<?> unused = groups.after(PERIOD, () -> {
             if (isOver(client)) {
                 letIn(client);
@@ -71,7 +72,7 @@ final class Expulsions {
         });
     }
 
-    private void letIn(Expelled client) {
+    private void letIn(Fenced client) {
         Runnable join = waiting.remove(client);
         if (join != null) {
             join.run();

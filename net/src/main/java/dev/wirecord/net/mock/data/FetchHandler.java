@@ -9,12 +9,12 @@ import dev.wirecord.kafka.FetchResponse.PartitionData;
 import dev.wirecord.kafka.FetchResponseBuilder;
 import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
 import dev.wirecord.kafka.FetchResponse_NodeEndpointBuilder;
+import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Behaviour;
-import dev.wirecord.net.mock.Caller;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Duplicates;
+import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Handles Fetch. */
-public final class Fetching implements Behaviour {
+public final class FetchHandler implements ApiHandler {
 
     private static final int NO_SESSION = -1;
     private static final int FIRST_WITH_TOPIC_IDS = 13;
 
     /** The brokers' default of fetch.max.bytes. */
-    private static final int MOST_BYTES = 55 * 1024 * 1024;
+    private static final int MAX_BYTES = 55 * 1024 * 1024;
 
     private record Topic(String name, UUID id) {}
 
@@ -43,7 +43,7 @@ public final class Fetching implements Behaviour {
     private final Map<Integer, FetchSessions> sessions = new HashMap<>();
 
     /** Creates the handler for a cluster. */
-    public Fetching(Cluster cluster, Topics topics, Clock clock) {
+    public FetchHandler(Cluster cluster, Topics topics, Clock clock) {
         this.cluster = cluster;
         this.topics = topics;
         this.clock = clock;
@@ -51,7 +51,7 @@ public final class Fetching implements Behaviour {
 
     @Override
     public void serve(Apis apis) {
-        apis.answerLater(FetchRequest.class, this::fetch);
+        apis.registerAsync(FetchRequest.class, this::fetch);
     }
 
     @Override
@@ -64,26 +64,26 @@ public final class Fetching implements Behaviour {
         sessions.remove(broker);
     }
 
-    private CompletionStage<FetchResponse> fetch(FetchRequest request, Caller caller) {
-        FetchSessions known = sessions.computeIfAbsent(caller.broker(), any -> new FetchSessions());
-        boolean usesTopicIds = caller.version() >= FIRST_WITH_TOPIC_IDS;
+    private CompletionStage<FetchResponse> fetch(FetchRequest request, MockRequestContext context) {
+        FetchSessions known = sessions.computeIfAbsent(context.broker(), any -> new FetchSessions());
+        boolean usesTopicIds = context.version() >= FIRST_WITH_TOPIC_IDS;
         List<FetchTarget> named = Duplicates.keepLast(targets(request), FetchTarget::key);
         if (request.sessionEpoch() <= 0) {
             known.end(request.sessionId());
             Optional<FetchSession> session = request.sessionEpoch() == NO_SESSION
                     ? Optional.empty()
                     : Optional.of(known.begin(usesTopicIds, named));
-            return fetch(request, caller, named, session);
+            return fetch(request, context, named, session);
         }
         Optional<FetchSession> session = known.find(request.sessionId());
         KafkaError error = session.map(each -> each.proceed(request, usesTopicIds, named))
                 .orElse(KafkaError.FETCH_SESSION_ID_NOT_FOUND);
         if (error == KafkaError.NONE && session.orElseThrow().isEmpty()) {
             known.end(request.sessionId());
-            return fetch(request, caller, List.of(), Optional.empty());
+            return fetch(request, context, List.of(), Optional.empty());
         }
         return error == KafkaError.NONE
-                ? fetch(request, caller, session.orElseThrow().targets(), session)
+                ? fetch(request, context, session.orElseThrow().targets(), session)
                 : CompletableFuture.completedFuture(
                         new FetchResponseBuilder().errorCode(error.code()).build());
     }
@@ -96,37 +96,40 @@ public final class Fetching implements Behaviour {
     }
 
     private CompletionStage<FetchResponse> fetch(
-            FetchRequest request, Caller caller, List<FetchTarget> targets, Optional<FetchSession> session) {
-        PartitionReader reader = new PartitionReader(topics, caller, request.isolationLevel() == 1);
-        int maxBytes = Math.min(request.maxBytes(), MOST_BYTES);
+            FetchRequest request,
+            MockRequestContext context,
+            List<FetchTarget> targets,
+            Optional<FetchSession> session) {
+        PartitionReader reader = new PartitionReader(topics, context, request.isolationLevel() == 1);
+        int maxBytes = Math.min(request.maxBytes(), MAX_BYTES);
         return new PendingFetch(reader, targets, Math.min(request.minBytes(), maxBytes))
                 .await(clock, request.maxWaitMs())
-                .thenApply(ready -> answer(read(reader, targets, maxBytes), session));
+                .thenApply(ready -> toResponse(read(reader, targets, maxBytes), session));
     }
 
     private static Map<FetchTarget, PartitionData> read(
             PartitionReader reader, List<FetchTarget> targets, int maxBytes) {
-        Map<FetchTarget, PartitionData> answers = new LinkedHashMap<>();
-        int room = maxBytes;
+        Map<FetchTarget, PartitionData> responses = new LinkedHashMap<>();
+        int remainingBytes = maxBytes;
         boolean needsOne = true;
         for (FetchTarget target : targets) {
-            PartitionData data = reader.read(target, room, needsOne);
-            answers.put(target, data);
-            room = Math.max(0, room - data.records().sizeInBytes());
+            PartitionData data = reader.read(target, remainingBytes, needsOne);
+            responses.put(target, data);
+            remainingBytes = Math.max(0, remainingBytes - data.records().sizeInBytes());
             needsOne &= data.records().isEmpty();
         }
-        return answers;
+        return responses;
     }
 
-    private FetchResponse answer(Map<FetchTarget, PartitionData> answers, Optional<FetchSession> session) {
+    private FetchResponse toResponse(Map<FetchTarget, PartitionData> responses, Optional<FetchSession> session) {
         Map<Topic, List<PartitionData>> news = new LinkedHashMap<>();
         boolean hasMoved = false;
-        for (Map.Entry<FetchTarget, PartitionData> answer : answers.entrySet()) {
-            FetchTarget target = answer.getKey();
-            if (session.isEmpty() || session.get().isNews(target.key(), answer.getValue())) {
+        for (Map.Entry<FetchTarget, PartitionData> result : responses.entrySet()) {
+            FetchTarget target = result.getKey();
+            if (session.isEmpty() || session.get().hasChanged(target.key(), result.getValue())) {
                 news.computeIfAbsent(new Topic(target.topic(), target.topicId()), any -> new ArrayList<>())
-                        .add(answer.getValue());
-                hasMoved |= answer.getValue().currentLeader().leaderId() >= 0;
+                        .add(result.getValue());
+                hasMoved |= result.getValue().currentLeader().leaderId() >= 0;
             }
         }
         return new FetchResponseBuilder()

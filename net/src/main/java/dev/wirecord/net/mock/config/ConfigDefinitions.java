@@ -3,7 +3,7 @@ package dev.wirecord.net.mock.config;
 import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.mock.Refusal;
+import dev.wirecord.net.mock.ApiErrorException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,31 +11,31 @@ import java.util.List;
 import java.util.Map;
 
 /** The config definitions of one resource type. */
-public final class Options {
+public final class ConfigDefinitions {
 
-    private final Map<String, Option> byName = new LinkedHashMap<>();
+    private final Map<String, ConfigDefinition> byName = new LinkedHashMap<>();
 
     /** Creates a set of definitions, in the order in which they are described. */
-    public Options(List<Option> all) {
-        all.forEach(option -> byName.put(option.name(), option));
+    public ConfigDefinitions(List<ConfigDefinition> all) {
+        all.forEach(definition -> byName.put(definition.name(), definition));
     }
 
     /** Returns all definitions. */
-    public Collection<Option> all() {
+    public Collection<ConfigDefinition> all() {
         return Collections.unmodifiableCollection(byName.values());
     }
 
     /**
      * Returns the definition of a config.
      *
-     * @throws Refusal if the config is unknown
+     * @throws ApiErrorException if the config is unknown
      */
-    public Option find(String name) {
-        Option option = byName.get(name);
-        if (option == null) {
-            throw new Refusal(KafkaError.INVALID_CONFIG, "unknown config \"" + name + "\"");
+    public ConfigDefinition find(String name) {
+        ConfigDefinition definition = byName.get(name);
+        if (definition == null) {
+            throw new ApiErrorException(KafkaError.INVALID_CONFIG, "unknown config \"" + name + "\"");
         }
-        return option;
+        return definition;
     }
 
     /** Returns the effective value of a config that always has one. */
@@ -47,7 +47,7 @@ public final class Options {
     /**
      * Validates configs.
      *
-     * @throws Refusal if a config is unknown or its value is invalid
+     * @throws ApiErrorException if a config is unknown or its value is invalid
      */
     public void require(Map<String, String> values) {
         values.forEach((name, value) -> find(name).require(value));

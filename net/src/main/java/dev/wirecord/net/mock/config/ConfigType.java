@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.config;
 
 /** The config types, with their ids in DescribeConfigs. */
-public enum OptionType {
+public enum ConfigType {
     /** True or false. */
     BOOLEAN(1),
     /** A string, possibly from a fixed set. */
@@ -17,7 +17,7 @@ public enum OptionType {
 
     private final int id;
 
-    OptionType(int id) {
+    ConfigType(int id) {
         this.id = id;
     }
 

@@ -8,4 +8,4 @@ package dev.wirecord.net.mock;
  * @param clientId the client id; empty if it is null
  * @param address host and port of the client
  */
-public record Caller(int broker, int version, String clientId, String address) {}
+public record MockRequestContext(int broker, int version, String clientId, String address) {}

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock;
 
 /** Implements a group of related broker APIs, and owns their state. */
-public interface Behaviour {
+public interface ApiHandler {
 
     /** Registers its request handlers. Called once. */
     void serve(Apis apis);
