@@ -92,20 +92,13 @@ public final class Conversation {
     public synchronized Exchange request(ByteBuffer frame) {
         FrameKind kind = tokens.next(frame);
         if (kind == FrameKind.TOKEN) {
-            Exchange token =
-                    new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
+            Exchange token = new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
             open.add(token);
             return token;
         }
         RequestId id = RequestId.peek(frame);
         Exchange exchange = new Exchange(
-                client,
-                broker.get(),
-                id,
-                frame,
-                kind,
-                id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame),
-                clock.instant());
+                client, broker.get(), id, frame, kind, expectsResponse(id, frame), clock.instant());
         if (exchange.expectsResponse()) {
             open.add(exchange);
         }
@@ -197,7 +190,22 @@ public final class Conversation {
         return open.size();
     }
 
-    /** Whether a Produce request expects a response. */
+    private static boolean expectsResponse(RequestId id, ByteBuffer frame) {
+        try {
+            return id.apiKey() != ApiKeys.PRODUCE || hasAcks(id, frame);
+        } catch (MalformedMessageException e) {
+            if (isTruncated(frame)) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether a frame is shorter than its size prefix declares, as in a capture with a snap length. */
+    static boolean isTruncated(ByteBuffer frame) {
+        return frame.slice().getInt(0) > frame.remaining() - Integer.BYTES;
+    }
+
     private static boolean hasAcks(RequestId id, ByteBuffer frame) {
         int end = Math.min(frame.limit(), frame.position() + MOST_BYTES_BEFORE_ACKS);
         ByteReader in = ByteReader.viewOf(frame.duplicate().limit(end), ReadProfile.KAFKA, ReadLimits.DEFAULT)

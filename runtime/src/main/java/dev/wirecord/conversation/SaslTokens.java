@@ -47,6 +47,11 @@ final class SaslTokens {
     void request(RequestId id, ByteBuffer frame) {
         if (isHandshake(id)) {
             state = State.HANDSHAKE_SENT;
+            if (Conversation.isTruncated(frame)) {
+                // Without the mechanism's name, tokens are expected until the next request.
+                isPlain = false;
+                return;
+            }
             ByteReader in = ByteReader.viewOf(frame, ReadProfile.STRICT, ReadLimits.DEFAULT)
                     .skip(Integer.BYTES);
             RequestHeader.CODEC.read(in, 1);

@@ -88,6 +88,10 @@ public final class CaptureEvent {
         this.correlationId = OptionalInt.empty();
     }
 
+    static CaptureEvent of(Kind kind, Instant time, TcpEndpoint client, TcpEndpoint broker, String detail, long bytes) {
+        return new CaptureEvent(kind, time, client.address(), broker.address(), detail, bytes, OptionalInt.empty());
+    }
+
     static CaptureEvent of(Kind kind, Exchange exchange) {
         return new CaptureEvent(kind, exchange);
     }

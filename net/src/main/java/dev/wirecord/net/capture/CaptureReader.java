@@ -3,150 +3,192 @@ package dev.wirecord.net.capture;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.MalformedMessageException;
-import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what clients and brokers have said from a capture in pcap or pcapng, one exchange after the other, each when its answer
- * has come. Memory is needed for what is open at a time, not for the file.
+ * Reads Kafka traffic from a capture in pcap or pcapng format. It returns each exchange when its response has arrived, and needs
+ * memory for the open connections, not for the file.
  *
  * <pre>{@code
  * try (CaptureReader capture = new CaptureReader(Files.newInputStream(file), CodecRegistry.load())) {
- *     for (Optional<Exchange> next = capture.next(); next.isPresent(); next = capture.next()) {
- *         System.out.println(next.get().id());
+ *     for (Optional<CaptureEvent> next = capture.nextEvent(); next.isPresent(); next = capture.nextEvent()) {
+ *         System.out.println(next.get());
  *     }
+ *     capture.losses().warnings().forEach(System.err::println);
  * }
  * }</pre>
  *
- * <p>It reads Ethernet, Linux' cooked captures, loopback and raw IP, with IPv4 and IPv6. A capture may begin in the middle of
- * connections, and lack packets. Other protocols are passed over.
+ * <p>It reads TCP over IPv4 and IPv6 on Ethernet, Linux cooked, loopback, PPP and raw IP links, also inside VLAN, VXLAN, GENEVE, GRE
+ * and IP-in-IP, and after a PROXY protocol header. A capture may start in mid-connection, contain one direction only, and have lost,
+ * duplicated, reordered or truncated packets. A gap costs only the exchanges that it touches. The events of a connection that waits
+ * for a missing packet can follow later events of other connections; their timestamps are not affected.
+ *
+ * <p>Use either {@link #next} or {@link #nextEvent} on one reader. Not thread-safe.
  */
 public final class CaptureReader implements Closeable {
 
-    private static final int BUFFER = 1 << 16;
-
-    private final InputStream in;
-    private final CodecRegistry registry;
-    private final PacketFile packets;
     private final CaptureLosses losses = new CaptureLosses();
-    private final Map<Set<TcpSegment.Side>, CapturedConnection> connections = new HashMap<>();
-    private final ArrayDeque<CaptureEvent> ready = new ArrayDeque<>();
-    private boolean isOver;
+    private final EventQueue events = new EventQueue(losses);
+    private final PacketDecoder decoder = new PacketDecoder(losses);
+    private final ConnectionTable connections;
+    private final Queue<Path> files = new ArrayDeque<>();
+    private InputStream in = InputStream.nullInputStream();
+    private @Nullable Path file;
+    private @Nullable PacketFile packets;
+    private boolean isFinished;
+
+    /** Thrown after the events that precede it. */
+    private @Nullable MalformedMessageException failure;
 
     /**
-     * Begins to read.
+     * Creates a reader for a capture, or for several that were concatenated.
      *
-     * @param capture the file, which is closed with the reader
-     * @param registry the APIs that requests are recognized by where a capture begins in the middle of a connection
-     * @throws MalformedMessageException when it is no capture
+     * @param capture the capture, which is closed with the reader
+     * @param registry the APIs that help to recognize frames after a gap, or in mid-connection
+     * @throws MalformedMessageException if the stream is not a capture
      */
     public CaptureReader(InputStream capture, CodecRegistry registry) throws IOException {
-        this.in = new BufferedInputStream(Objects.requireNonNull(capture, "capture"), BUFFER);
-        this.registry = Objects.requireNonNull(registry, "registry");
-        byte[] magic = in.readNBytes(Integer.BYTES);
-        if (!isCapture(magic)) {
-            throw new MalformedMessageException("no capture", 0, magic.length);
-        }
-        FileInput file = new FileInput(in);
-        int number = ByteBuffer.wrap(magic).getInt();
-        packets = number == PcapngFile.SECTION ? new PcapngFile(file) : PcapFile.open(file, number);
+        this(registry);
+        in = Objects.requireNonNull(capture, "capture");
+        packets = new PacketFile(in, "The capture", losses);
+        packets.requireMagic();
+    }
+
+    private CaptureReader(CodecRegistry registry) {
+        connections = new ConnectionTable(new FrameChecks(Objects.requireNonNull(registry, "registry")), events);
     }
 
     /**
-     * Whether a file is a capture.
+     * Creates a reader for the files of a rotated capture ({@code tcpdump -C} or {@code -G}, {@code dumpcap -b}). Connections continue
+     * from one file to the next. Only one file is open at a time.
      *
-     * @param beginning its first bytes, 4 or more
+     * @param files the files, which are read in the order of their first packets, because the names in a ring buffer wrap around
+     * @param registry the APIs that help to recognize frames after a gap, or in mid-connection
+     */
+    public static CaptureReader open(List<Path> files, CodecRegistry registry) throws IOException {
+        CaptureReader reader = new CaptureReader(registry);
+        Map<Path, Instant> starts = new HashMap<>();
+        for (Path file : files) {
+            starts.put(file, firstTimestamp(file));
+        }
+        files.stream().sorted(Comparator.comparing(starts::get)).forEach(reader.files::add);
+        return reader;
+    }
+
+    /** Sorts corrupt files last, so that the others are read before the failure. A named pipe cannot be read twice. */
+    private static Instant firstTimestamp(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            return Instant.MAX;
+        }
+        try (InputStream stream = Files.newInputStream(file)) {
+            Packet first = new PacketFile(stream, "", new CaptureLosses()).next();
+            return first == null ? Instant.MIN : first.time();
+        } catch (MalformedMessageException e) {
+            return Instant.MAX;
+        }
+    }
+
+    /**
+     * Returns whether a file is a capture.
+     *
+     * @param beginning at least its first 4 bytes
      */
     public static boolean isCapture(byte[] beginning) {
-        if (beginning.length < Integer.BYTES) {
-            return false;
-        }
-        int magic = ByteBuffer.wrap(beginning).getInt();
-        return magic == PcapngFile.SECTION || PcapFile.isMagic(magic);
+        return beginning.length >= Integer.BYTES && PacketFile.isMagic(ByteBuffer.wrap(beginning).getInt());
     }
 
     /**
-     * The next exchange. Those that have no answer come when their connection or the capture ends.
+     * Returns the next exchange whose request was captured in full. A response that was captured only in part is left out. An exchange
+     * without a response is returned once it is certain that none will follow.
      *
-     * @return nothing at the end, or where the file breaks off
-     * @throws MalformedMessageException when the file is damaged
+     * @return empty at the end of the capture, also if the file is truncated
+     * @throws MalformedMessageException if the file is corrupt, after the exchanges before the corrupt record
      */
     public Optional<Exchange> next() throws IOException {
-        return nextEvent().flatMap(CaptureEvent::exchange);
-    }
-
-    /** Reads several files in the given order as one capture, so that connections continue across rotated files. */
-    public static CaptureReader open(List<Path> files, CodecRegistry registry) throws IOException {
-        if (files.size() != 1) {
-            throw new IllegalArgumentException("files must contain one file, but had " + files.size());
-        }
-        return new CaptureReader(Files.newInputStream(files.get(0)), registry);
-    }
-
-    /** Returns the next event, or empty at the end of the capture. */
-    public Optional<CaptureEvent> nextEvent() throws IOException {
-        while (ready.isEmpty() && !isOver) {
-            Optional<Packet> packet = packets.next();
-            if (packet.isPresent()) {
-                TcpSegment.of(packet.get()).ifPresent(this::take);
-            } else {
-                isOver = true;
-                connections.values().forEach(CapturedConnection::end);
-                connections.clear();
+        events.keepTruncatedResponses(false);
+        for (CaptureEvent event = read(); event != null; event = read()) {
+            Optional<Exchange> exchange = event.exchange();
+            if (exchange.isPresent() && !FrameChecks.isTruncated(exchange.get().frame())) {
+                return exchange;
             }
         }
-        return Optional.ofNullable(ready.poll());
+        return Optional.empty();
     }
 
-    private void take(TcpSegment segment) {
-        if (segment.source().equals(segment.target())) {
-            return;
+    /**
+     * Returns the next event: an exchange with its outcome, or a problem such as a gap or a refused connection. Unlike {@link #next},
+     * it includes frames that were captured only in part. Connections without Kafka requests cause events only on port 9092 and on
+     * ports that have Kafka traffic elsewhere in the capture; the others are counted in {@link #losses}.
+     *
+     * @return empty at the end of the capture, also if the file is truncated
+     * @throws MalformedMessageException if the file is corrupt, after the events before the corrupt record
+     */
+    public Optional<CaptureEvent> nextEvent() throws IOException {
+        events.keepTruncatedResponses(true);
+        return Optional.ofNullable(read());
+    }
+
+    private @Nullable CaptureEvent read() throws IOException {
+        while (events.isEmpty() && !isFinished) {
+            Packet packet = nextPacket();
+            if (packet == null) {
+                isFinished = true;
+                connections.finish();
+            } else {
+                TcpSegment segment = decoder.decode(packet);
+                if (segment != null) {
+                    connections.accept(segment);
+                }
+            }
         }
-        Set<TcpSegment.Side> sides = Set.of(segment.source(), segment.target());
-        boolean isNew = segment.isFirst() && !segment.isAcknowledging();
-        CapturedConnection before = isNew ? connections.remove(sides) : null;
-        if (before != null) {
-            // The same ports are used again.
-            before.end();
+        if (events.isEmpty() && failure != null) {
+            MalformedMessageException thrown = failure;
+            failure = null;
+            throw thrown;
         }
-        CapturedConnection connection = connections.computeIfAbsent(
-                sides,
-                any -> new CapturedConnection(
-                        segment,
-                        registry,
-                        losses,
-                        exchange -> ready.add(CaptureEvent.of(
-                                exchange.answer().isPresent()
-                                        ? CaptureEvent.Kind.RESPONDED
-                                        : exchange.expectsResponse()
-                                                ? CaptureEvent.Kind.END_OF_CAPTURE
-                                                : CaptureEvent.Kind.NO_RESPONSE_EXPECTED,
-                                exchange))));
-        if (connection.take(segment)) {
-            connections.remove(sides);
-            connection.end();
+        return events.poll();
+    }
+
+    private @Nullable Packet nextPacket() throws IOException {
+        try {
+            Packet packet = packets == null ? null : packets.next();
+            while (packet == null && !files.isEmpty()) {
+                in.close();
+                file = files.remove();
+                in = Files.newInputStream(file);
+                packets = new PacketFile(in, file.toString(), losses);
+                packet = packets.next();
+            }
+            return packet;
+        } catch (MalformedMessageException e) {
+            failure = file == null ? e : e.at(file + ": " + e.reason(), e.offset(), e.remaining());
+            return null;
         }
     }
 
-    /** What the capture does not tell, up to where it has been read. */
+    /** Returns what is missing or was skipped so far. The counts are complete at the end of the capture. */
     public CaptureLosses losses() {
         return losses;
     }
 
     @Override
     public void close() throws IOException {
+        files.clear();
         in.close();
     }
 }

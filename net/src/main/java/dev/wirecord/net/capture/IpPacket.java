@@ -1,125 +1,114 @@
 package dev.wirecord.net.capture;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a packet carries with the Internet Protocol.
+ * An IPv4 or IPv6 packet.
  *
- * @param source the address of the sender, 4 or 16 bytes
- * @param target the address of the receiver
- * @param protocol the number of what is inside
- * @param content what is inside, perhaps only its first bytes
- * @param length how long that was before the capture cut it
+ * @param bytes the captured bytes from the IP header on, without trailing Ethernet padding
+ * @param protocol the IP protocol number of the payload, or {@link #FRAGMENT}
+ * @param headerLength the index of the payload
+ * @param missing the number of bytes that the snap length cut off
  */
-record IpPacket(ByteBuffer source, ByteBuffer target, int protocol, ByteBuffer content, int length) {
+record IpPacket(ByteBuffer bytes, int protocol, int headerLength, int missing) {
 
-    private static final int LINK_NULL = 0;
-    private static final int LINK_ETHERNET = 1;
-    private static final int LINK_RAW = 101;
-    private static final int LINK_LOOP = 108;
-    private static final int LINK_LINUX = 113;
-    private static final int LINK_IPV4 = 228;
-    private static final int LINK_IPV6 = 229;
-    private static final int LINK_LINUX_2 = 276;
+    static final int TCP = 6;
+
+    /** The number of IPv6's fragment header, which here also stands for IPv4 fragments. */
+    static final int FRAGMENT = 44;
+
+    static final int LINK_NULL = 0;
+    static final int LINK_ETHERNET = 1;
+    static final int LINK_RAW = 101;
+    static final int LINK_LOOP = 108;
+    static final int LINK_LINUX_SLL = 113;
+    static final int LINK_IPV4 = 228;
+    static final int LINK_IPV6 = 229;
+    static final int LINK_LINUX_SLL2 = 276;
+
+    static final int NOT_IP = -1;
+    static final int UNKNOWN_LINK_TYPE = -2;
+
+    static final int IPV4_HEADER = 20;
+    static final int IPV6_HEADER = 40;
 
     private static final int ETHERTYPE_IPV4 = 0x0800;
     private static final int ETHERTYPE_IPV6 = 0x86dd;
     private static final int VLAN = 0x8100;
     private static final int SERVICE_VLAN = 0x88a8;
 
-    private static final int IPV4_HEADER = 20;
-    private static final int IPV6_HEADER = 40;
     private static final int HOP_BY_HOP = 0;
     private static final int ROUTING = 43;
-    private static final int DESTINATION = 60;
+    private static final int DESTINATION_OPTIONS = 60;
 
-    /** All but the flag that forbids fragments. */
-    private static final int IS_FRAGMENT = 0x3fff;
+    /** The "more fragments" flag and the fragment offset. */
+    private static final int FRAGMENT_BITS = 0x3fff;
 
-    /** What a packet carries; nothing for other protocols, fragments, and what was cut too short. */
-    static Optional<IpPacket> of(Packet packet) {
-        ByteBuffer data = packet.data().duplicate().order(ByteOrder.BIG_ENDIAN);
-        int start = start(packet.linkType(), data);
-        if (start < 0 || data.remaining() <= start) {
-            return Optional.empty();
-        }
-        ByteBuffer ip = data.slice(start, data.remaining() - start);
-        int version = (ip.get(0) & 0xf0) >> 4;
-        return version == 4 ? ipv4(ip) : version == 6 ? ipv6(ip) : Optional.empty();
-    }
-
-    /** Where the packet begins behind the header of a link; -1 when it is of another protocol. */
+    /** Returns the index of the IP header after a link-layer header, {@link #NOT_IP} or {@link #UNKNOWN_LINK_TYPE}. */
     static int start(int linkType, ByteBuffer data) {
         return switch (linkType) {
             case LINK_NULL, LINK_LOOP -> Integer.BYTES;
-            case LINK_ETHERNET -> afterEthertype(data, 12);
+            case LINK_ETHERNET -> afterEthertype(data, 12, 14);
             case LINK_RAW, LINK_IPV4, LINK_IPV6 -> 0;
-            case LINK_LINUX -> afterEthertype(data, 14);
-            case LINK_LINUX_2 -> 20;
-            default -> -1;
+            case LINK_LINUX_SLL -> afterEthertype(data, 14, 16);
+            case LINK_LINUX_SLL2 -> afterEthertype(data, 0, 20);
+            default -> UNKNOWN_LINK_TYPE;
         };
     }
 
-    /** Where the content begins behind the type that says what it is; -1 when it is something else. */
-    private static int afterEthertype(ByteBuffer data, int at) {
-        int next = at;
-        while (data.remaining() >= next + Short.BYTES) {
-            int type = Short.toUnsignedInt(data.getShort(next));
-            next += Short.BYTES;
+    /** Returns the index of the IP header after any VLAN tags, or {@link #NOT_IP}. */
+    static int afterEthertype(ByteBuffer data, int typeIndex, int payloadIndex) {
+        for (int at = typeIndex, next = payloadIndex; next <= data.limit(); at = next + 2, next += 4) {
+            int type = uint16(data, at);
             if (type == ETHERTYPE_IPV4 || type == ETHERTYPE_IPV6) {
                 return next;
             }
             if (type != VLAN && type != SERVICE_VLAN) {
-                return -1;
+                break;
             }
-            next += Short.BYTES;
         }
-        return -1;
+        return NOT_IP;
     }
 
-    private static Optional<IpPacket> ipv4(ByteBuffer ip) {
-        if (ip.remaining() < IPV4_HEADER || (ip.getShort(6) & IS_FRAGMENT) != 0) {
-            return Optional.empty();
+    /** Parses the packet at an index, and returns null if there is none, or its header is invalid or truncated. */
+    static @Nullable IpPacket parse(ByteBuffer data, int start, int missing) {
+        int captured = data.limit() - start;
+        if (start < 0 || captured < IPV4_HEADER) {
+            return null;
         }
-        int header = (ip.get(0) & 0xf) * Integer.BYTES;
-        // Where the network card cuts large packets, they are captured before they have a length.
-        int total = ip.getShort(2) == 0 ? ip.remaining() : Short.toUnsignedInt(ip.getShort(2));
-        return content(ip, header, total)
-                .map(content -> new IpPacket(
-                        address(ip, 12, 4), address(ip, 16, 4), ip.get(9) & 0xff, content, total - header));
+        int version = (data.get(start) & 0xf0) >> 4;
+        int header;
+        int total;
+        int protocol;
+        if (version == 4) {
+            header = (data.get(start) & 0xf) * Integer.BYTES;
+            total = uint16(data, start + 2);
+            protocol = (uint16(data, start + 6) & FRAGMENT_BITS) != 0 ? FRAGMENT : data.get(start + 9) & 0xff;
+        } else if (version == 6) {
+            header = IPV6_HEADER;
+            int payload = uint16(data, start + 4);
+            total = payload == 0 ? 0 : IPV6_HEADER + payload;
+            protocol = data.get(start + 6) & 0xff;
+            while ((protocol == HOP_BY_HOP || protocol == ROUTING || protocol == DESTINATION_OPTIONS)
+                    && captured > header + 1) {
+                protocol = data.get(start + header) & 0xff;
+                header += (1 + (data.get(start + header + 1) & 0xff)) * Long.BYTES;
+            }
+        } else {
+            return null;
+        }
+        if (total == 0) {
+            // With TCP segmentation offload, the packet is captured before it has a length.
+            total = captured + missing;
+        }
+        int end = Math.min(captured, total);
+        return header < IPV4_HEADER || header > end
+                ? null
+                : new IpPacket(data.slice(start, end), protocol, header, total - end);
     }
 
-    private static Optional<IpPacket> ipv6(ByteBuffer ip) {
-        if (ip.remaining() < IPV6_HEADER) {
-            return Optional.empty();
-        }
-        int payload = Short.toUnsignedInt(ip.getShort(4));
-        int total = payload == 0 ? ip.remaining() : IPV6_HEADER + payload;
-        int next = ip.get(6) & 0xff;
-        int header = IPV6_HEADER;
-        while ((next == HOP_BY_HOP || next == ROUTING || next == DESTINATION) && ip.remaining() > header + 1) {
-            next = ip.get(header) & 0xff;
-            header += (1 + (ip.get(header + 1) & 0xff)) * Long.BYTES;
-        }
-        int start = header;
-        int protocol = next;
-        return content(ip, start, total)
-                .map(content ->
-                        new IpPacket(address(ip, 8, 16), address(ip, 24, 16), protocol, content, total - start));
-    }
-
-    /** A copy, as connections keep it for longer than the packet. */
-    private static ByteBuffer address(ByteBuffer ip, int at, int length) {
-        byte[] bytes = new byte[length];
-        ip.get(at, bytes);
-        return ByteBuffer.wrap(bytes);
-    }
-
-    /** Without what fills short frames of Ethernet behind the packet. */
-    private static Optional<ByteBuffer> content(ByteBuffer ip, int header, int total) {
-        int end = Math.min(ip.remaining(), total);
-        return header > end ? Optional.empty() : Optional.of(ip.slice(header, end - header));
+    static int uint16(ByteBuffer data, int index) {
+        return data.getShort(index) & 0xffff;
     }
 }

@@ -3,109 +3,103 @@ package dev.wirecord.net.capture;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Packets that were copied one by one, as from a dump by tcpdump, without the file that says what they begin with. It finds what TCP
- * carries in them, and puts that in order.
+ * Reassembles the TCP payloads of packets that were copied without their capture file, for example from a hex dump by tcpdump. The
+ * link type of each packet is detected.
  */
 public final class LoosePackets {
 
     /**
-     * What one side of a connection has said at a time.
+     * A piece of the payload that one side of a connection sent.
      *
-     * @param connection the number of the connection, from 0 on
-     * @param isFirst whether it is the side whose packet came first
-     * @param bytes the bytes, without those that a packet before had already
+     * @param connection the index of the connection, starting at 0
+     * @param isFirst whether the sender is the side whose packet came first
+     * @param bytes the payload, without retransmitted bytes
      */
     public record Said(int connection, boolean isFirst, ByteBuffer bytes) {}
 
-    /** Both ends of a connection, and what puts their bytes in order. */
-    private final class Connection {
-
-        private final TcpSegment.Side first;
-        private final TcpStream fromFirst;
-        private final TcpStream fromOther;
-
-        Connection(int number, TcpSegment opening) {
-            first = opening.source();
-            fromFirst = new TcpStream(new Listener(number, true));
-            fromOther = new TcpStream(new Listener(number, false));
-        }
-
-        void take(TcpSegment segment) {
-            (segment.source().equals(first) ? fromFirst : fromOther).take(segment);
-        }
-
-        void end() {
-            fromFirst.end();
-            fromOther.end();
-        }
-    }
-
-    private final class Listener implements TcpStream.Receiver {
+    private final class Direction {
 
         private final int connection;
         private final boolean isFirst;
+        private final TcpStream stream = new TcpStream();
+        private boolean isStarted;
 
-        Listener(int connection, boolean isFirst) {
+        Direction(int connection, boolean isFirst) {
             this.connection = connection;
             this.isFirst = isFirst;
         }
 
-        @Override
-        public void data(ByteBuffer bytes, boolean isWhole) {
-            said.add(new Said(connection, isFirst, bytes));
+        void accept(TcpSegment segment) {
+            if (segment.has(TcpSegment.SYN) || (!isStarted && segment.length() > 0)) {
+                deliver(true);
+                stream.moveTo(stream.offsetOf(segment.sequence()));
+                isStarted = true;
+            }
+            stream.add(segment, new CaptureTime(0, 0));
+            deliver(false);
         }
 
-        @Override
-        public void gap(long bytes) {
-            missing += bytes;
+        void deliver(boolean skipsGaps) {
+            for (Chunk chunk = stream.peek();
+                    chunk != null && (skipsGaps || chunk.offset() == stream.next());
+                    chunk = stream.peek()) {
+                missing += chunk.offset() - stream.next() + chunk.missing();
+                stream.remove(chunk);
+                if (chunk.bytes().hasRemaining()) {
+                    payloads.add(new Said(connection, isFirst, chunk.bytes()));
+                }
+            }
         }
     }
 
-    private final List<Said> said = new ArrayList<>();
-    private final Map<Set<TcpSegment.Side>, Connection> connections = new HashMap<>();
+    private final List<Said> payloads = new ArrayList<>();
     private long missing;
 
-    /** Reads packets in their order. Those without TCP are passed over. */
+    /** Reads packets in the given order, and skips those that are not TCP. */
     public LoosePackets(List<byte[]> packets) {
+        Map<List<TcpEndpoint>, Direction> directions = new LinkedHashMap<>();
         for (byte[] packet : packets) {
-            segment(packet).ifPresent(this::take);
+            TcpSegment segment = segment(packet);
+            if (segment != null && !segment.source().equals(segment.destination())) {
+                List<TcpEndpoint> key = List.of(segment.source(), segment.destination());
+                Direction direction = directions.get(key);
+                if (direction == null) {
+                    int connection = directions.size() / 2;
+                    direction = new Direction(connection, true);
+                    directions.put(key, direction);
+                    directions.put(List.of(segment.destination(), segment.source()), new Direction(connection, false));
+                }
+                direction.accept(segment);
+            }
         }
-        connections.values().forEach(Connection::end);
+        for (Direction direction : directions.values()) {
+            direction.deliver(true);
+        }
     }
 
-    /** Whether bytes are a packet with TCP in it, from its first header on. */
+    /** Returns whether the bytes are a TCP packet, starting with its link-layer or IP header. */
     public static boolean isPacket(byte[] bytes) {
-        return segment(bytes).isPresent();
+        return segment(bytes) != null;
     }
 
-    private static Optional<TcpSegment> segment(byte[] bytes) {
-        return LinkGuess.of(ByteBuffer.wrap(bytes))
-                .flatMap(link -> TcpSegment.of(new Packet(link, Instant.EPOCH, ByteBuffer.wrap(bytes))));
+    private static @Nullable TcpSegment segment(byte[] bytes) {
+        ByteBuffer packet = ByteBuffer.wrap(bytes);
+        IpPacket ip = IpPacket.parse(packet, LinkTypeDetector.ipStart(packet), 0);
+        return ip == null || ip.protocol() != IpPacket.TCP ? null : TcpSegment.parse(ip, Instant.EPOCH);
     }
 
-    private void take(TcpSegment segment) {
-        if (!segment.source().equals(segment.target())) {
-            connections
-                    .computeIfAbsent(
-                            Set.of(segment.source(), segment.target()),
-                            any -> new Connection(connections.size(), segment))
-                    .take(segment);
-        }
-    }
-
-    /** What was said, in the order of the packets. */
+    /** Returns the payloads in stream order. */
     public List<Said> said() {
-        return List.copyOf(said);
+        return List.copyOf(payloads);
     }
 
-    /** How many bytes are missing in between, because packets are missing or were cut. */
+    /** Returns the number of payload bytes that are missing because packets were lost or truncated. */
     public long missingBytes() {
         return missing;
     }

@@ -4,10 +4,11 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /**
- * A packet as it was captured.
+ * A captured packet.
  *
- * @param linkType what it begins with, by the numbers of tcpdump.org/linktypes.html
- * @param time when it was captured
- * @param data its bytes, perhaps only the first of them
+ * @param linkType the type of its first header, as numbered at tcpdump.org/linktypes.html
+ * @param time the capture timestamp
+ * @param data the captured bytes, from index 0 and big-endian
+ * @param missing the number of bytes that the snap length cut off
  */
-record Packet(int linkType, Instant time, ByteBuffer data) {}
+record Packet(int linkType, Instant time, ByteBuffer data, int missing) {}

@@ -1,81 +1,67 @@
 package dev.wirecord.net.capture;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of a connection, as it was on the wire.
+ * A TCP segment (RFC 9293).
  *
- * @param source who sent it
- * @param target who received it
- * @param sequence the number of its first byte, which counts around
- * @param payload its bytes, perhaps only the first of them
- * @param missing how many bytes the capture has cut off
- * @param time when it was captured
+ * @param source the sender
+ * @param destination the receiver
+ * @param sequence the sequence number of the first payload byte, which for a SYN is one more than in the header
+ * @param ack the acknowledgment number
+ * @param flags the control bits
+ * @param payload the captured part of the payload
+ * @param missing the number of payload bytes that the snap length cut off
+ * @param time the capture timestamp
  */
-record TcpSegment(
-        Side source,
-        Side target,
-        int sequence,
-        boolean isFirst,
-        boolean isAcknowledging,
-        boolean isLast,
-        boolean isReset,
-        ByteBuffer payload,
-        int missing,
-        Instant time) {
+record TcpSegment(TcpEndpoint source, TcpEndpoint destination, int sequence, int ack, int flags, ByteBuffer payload, int missing, Instant time) {
 
-    private static final int TCP = 6;
-    private static final int HEADER = 20;
-    private static final int FIN = 1;
-    private static final int SYN = 2;
-    private static final int RST = 4;
-    private static final int ACK = 16;
+    static final int FIN = 1;
+    static final int SYN = 2;
+    static final int RST = 4;
+    static final int ACK = 16;
 
-    /** One end of a connection. */
-    record Side(ByteBuffer address, int port) {
+    private static final int MIN_HEADER = 20;
+    private static final int FLAGS = 13;
 
-        /** The address as people write it. */
-        @Override
-        public String toString() {
-            byte[] bytes = new byte[address.remaining()];
-            address.duplicate().get(bytes);
-            try {
-                String host = InetAddress.getByAddress(bytes).getHostAddress();
-                return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-            } catch (UnknownHostException e) {
-                throw new IllegalStateException("An address has 4 or 16 bytes.", e);
-            }
+    /** Returns null if the header is invalid, or truncated before its flags. */
+    static @Nullable TcpSegment parse(IpPacket ip, Instant time) {
+        ByteBuffer bytes = ip.bytes();
+        int at = ip.headerLength();
+        if (bytes.limit() <= at + FLAGS) {
+            return null;
         }
+        int start = at + ((bytes.get(at + 12) & 0xf0) >> 4) * Integer.BYTES;
+        int length = bytes.limit() + ip.missing() - start;
+        if (start < at + MIN_HEADER || length < 0) {
+            return null;
+        }
+        int flags = bytes.get(at + FLAGS);
+        int captured = Math.max(bytes.limit() - start, 0);
+        return new TcpSegment(
+                TcpEndpoint.of(ip, 0),
+                TcpEndpoint.of(ip, 1),
+                bytes.getInt(at + 4) + ((flags & SYN) != 0 ? 1 : 0),
+                bytes.getInt(at + 8),
+                flags,
+                bytes.slice(bytes.limit() - captured, captured),
+                length - captured,
+                time);
     }
 
-    /** The segment in a packet; nothing in those of other protocols. */
-    static Optional<TcpSegment> of(Packet packet) {
-        return IpPacket.of(packet)
-                .filter(ip -> ip.protocol() == TCP && ip.content().remaining() >= HEADER)
-                .flatMap(ip -> of(ip, packet.time()));
+    boolean has(int flag) {
+        return (flags & flag) != 0;
     }
 
-    private static Optional<TcpSegment> of(IpPacket ip, Instant time) {
-        ByteBuffer tcp = ip.content();
-        int header = ((tcp.get(12) & 0xf0) >> 4) * Integer.BYTES;
-        if (header < HEADER || header > tcp.remaining()) {
-            return Optional.empty();
-        }
-        int flags = tcp.get(13);
-        return Optional.of(new TcpSegment(
-                new Side(ip.source(), Short.toUnsignedInt(tcp.getShort(0))),
-                new Side(ip.target(), Short.toUnsignedInt(tcp.getShort(2))),
-                tcp.getInt(4),
-                (flags & SYN) != 0,
-                (flags & ACK) != 0,
-                (flags & FIN) != 0,
-                (flags & RST) != 0,
-                tcp.slice(header, tcp.remaining() - header),
-                ip.length() - tcp.remaining(),
-                time));
+    /** Returns whether {@link #ack} is usable. Tools that synthesize captures often leave it 0. */
+    boolean hasAck() {
+        return has(ACK) && ack != 0;
+    }
+
+    /** Returns the length of the payload on the wire. */
+    int length() {
+        return payload.limit() + missing;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Finds what clients and brokers have said in captures of network packets, as tcpdump, Wireshark and others save them. {@link
- * dev.wirecord.net.capture.CaptureReader} is all that programs need.
+ * Reads Kafka traffic from packet captures, as tcpdump and Wireshark write them. Start with {@link
+ * dev.wirecord.net.capture.CaptureReader}.
  */
 @NullMarked
 package dev.wirecord.net.capture;

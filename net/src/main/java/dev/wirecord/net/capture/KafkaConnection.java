@@ -1,0 +1,298 @@
+package dev.wirecord.net.capture;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.net.capture.CaptureEvent.Kind;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the reassembled bytes of a connection into frames. It determines which side is the client, and searches for a frame boundary
+ * wherever it has none. While a candidate for a request is undecided, the other direction is held back, because it may contain the
+ * response; both are then replayed in their original order.
+ */
+final class KafkaConnection {
+
+    static final String TLS_DETAIL = "TLS connection, which cannot be decoded";
+
+    private record Work(int side, Chunk chunk) {}
+
+    private final TcpConnection tcp;
+    private final FrameChecks checks;
+    private final EventQueue events;
+    private final KafkaDirection[] directions = {new KafkaDirection(), new KafkaDirection()};
+    private final UnidentifiedTraffic unidentified = new UnidentifiedTraffic();
+
+    /** Chunks to replay. A queue and not recursion, because a replay can lose the boundary again. */
+    private final ArrayDeque<Work> work = new ArrayDeque<>(0);
+
+    private int client = -1;
+    private @Nullable Preamble preamble;
+
+    /** Null until a request has been found. */
+    private @Nullable ExchangeMatcher matcher;
+
+    /** Whether the first bytes of the connection show that it is not plaintext Kafka. */
+    private boolean isForeign;
+
+    KafkaConnection(TcpConnection tcp, FrameChecks checks, EventQueue events) {
+        this.tcp = tcp;
+        this.checks = checks;
+        this.events = events;
+    }
+
+    /** Returns the client's side, or -1 if it is unknown. */
+    int client() {
+        return client;
+    }
+
+    boolean isKafka() {
+        return matcher != null;
+    }
+
+    boolean isWaiting() {
+        return directions[0].hasCandidate() || directions[1].hasCandidate();
+    }
+
+    long bufferedBytes() {
+        return directions[0].bufferedBytes() + directions[1].bufferedBytes() + (matcher == null ? 0 : matcher.bufferedBytes());
+    }
+
+    /** Takes the start of one side's stream from the TCP handshake. */
+    void opened(int side, int clientSide, long origin) {
+        directions[side].origin = origin;
+        if (matcher == null && !isWaiting()) {
+            client = clientSide;
+            preamble = side == client ? new Preamble(origin) : preamble;
+        }
+    }
+
+    /** Takes the next chunk of one side. */
+    void accept(int side, Chunk chunk, CaptureTime now) {
+        if (isForeign) {
+            return;
+        }
+        KafkaDirection direction = directions[side];
+        if (matcher == null) {
+            unidentified.observe(side, chunk);
+        } else if (chunk.missing() > 0) {
+            events.count(Loss.MISSING_BYTES, chunk.missing());
+        }
+        if (chunk.isGap()) {
+            direction.gapTime = direction.gapBytes == 0 ? chunk.segment().time() : direction.gapTime;
+            direction.gapBytes += chunk.missing();
+        } else if (matcher != null) {
+            reportGap(matcher, side);
+        }
+        route(side, chunk, now);
+        replay(now);
+    }
+
+    private void reportGap(ExchangeMatcher receiver, int side) {
+        KafkaDirection direction = directions[side];
+        if (direction.gapBytes > 0) {
+            String detail = direction.gapBytes + (direction.gapBytes == 1 ? " byte" : " bytes") + " from the "
+                    + (side == client ? "client" : "broker") + " missing from the capture";
+            receiver.report(Kind.GAP, direction.gapTime, detail, direction.gapBytes);
+            direction.gapBytes = 0;
+        }
+    }
+
+    private void replay(CaptureTime now) {
+        for (Work next = work.poll(); next != null; next = work.poll()) {
+            route(next.side(), next.chunk(), now);
+        }
+    }
+
+    private void route(int side, Chunk chunk, CaptureTime now) {
+        KafkaDirection peer = directions[1 - side];
+        if (peer.scanner != null && peer.requestRules != null && peer.scanner.hasCandidate()) {
+            directions[side].hold(chunk, peer.scanner.end());
+            peer.requestRules.observeReply(chunk);
+            if (search(1 - side, now, directions[side].heldBytes() > BoundaryScanner.MAX_BUFFERED_BYTES) || client >= 0) {
+                return;
+            }
+        } else if (side == 1 - client) {
+            acceptResponses(chunk, now);
+            return;
+        }
+        if (preamble != null) {
+            if (preamble.add(chunk)) {
+                identify(preamble);
+            }
+        } else {
+            frame(side, chunk, now);
+        }
+    }
+
+    private void acceptResponses(Chunk chunk, CaptureTime now) {
+        KafkaDirection direction = directions[1 - client];
+        if (matcher == null) {
+            return;
+        }
+        if (chunk.offset() == direction.origin && direction.assembler == null && direction.scanner == null) {
+            synchronize(1 - client);
+        }
+        frame(1 - client, chunk, now);
+    }
+
+    /** Decides by the first bytes of a connection whether it is Kafka. */
+    private void identify(Preamble first) {
+        preamble = null;
+        ByteBuffer head = first.head();
+        boolean hasHeader = head.limit() >= FrameChecks.REQUEST_HEADER;
+        boolean isTls = Preamble.isTls(head);
+        TcpEndpoint broker = tcp.endpoint(1 - client);
+        if (hasHeader && FrameChecks.isRequestHeader(head, 0)
+                && (events.isBrokerPort(broker.port()) || FrameChecks.apiKey(head, 0) == ApiKeys.API_VERSIONS)) {
+            synchronize(client);
+        } else if (isTls || (hasHeader && !checks.isRequestStart(head, 0))) {
+            isForeign = true;
+            Kind kind = isTls ? Kind.TLS : Kind.MALFORMED_FRAME;
+            String detail = isTls ? TLS_DETAIL : "the connection does not start with a Kafka request";
+            Instant time = first.remainder().get(0).segment().time();
+            events.addIfBrokerPort(broker.port(), CaptureEvent.of(kind, time, tcp.endpoint(client), broker, detail, 0));
+            return;
+        }
+        prepend(first.remainder().stream().map(chunk -> new Work(client, chunk)).toList());
+    }
+
+    private void prepend(List<Work> chunks) {
+        for (int i = chunks.size() - 1; i >= 0; i--) {
+            work.addFirst(chunks.get(i));
+        }
+    }
+
+    private void frame(int side, Chunk chunk, CaptureTime now) {
+        KafkaDirection direction = directions[side];
+        Chunk rest = direction.assembler == null ? chunk : direction.assembler.accept(chunk);
+        if (rest == null) {
+            return;
+        }
+        boolean isResponses = side == 1 - client;
+        if (matcher != null && isResponses && (rest.missing() > 0 || direction.assembler != null)) {
+            matcher.responsesLost();
+        } else if (matcher != null && direction.assembler != null) {
+            matcher.requestsLost();
+        }
+        direction.assembler = null;
+        if (direction.scanner == null && isResponses && matcher != null) {
+            direction.scanner = new BoundaryScanner(new ResponseRules(checks, matcher));
+        } else if (direction.scanner == null) {
+            boolean isToBroker = events.isBrokerPort(tcp.endpoint(1 - side).port());
+            direction.requestRules = new RequestRules(checks, isToBroker, matcher == null ? null : matcher.lastHeader());
+            direction.scanner = new BoundaryScanner(direction.requestRules);
+        }
+        direction.scanner.add(rest);
+        search(side, now, rest.missing() > 0);
+    }
+
+    /** Continues one side's search, and returns true if it found a boundary and queued the chunks from there for replay. */
+    private boolean search(int side, CaptureTime now, boolean isCut) {
+        BoundaryScanner scanner = directions[side].scanner;
+        if (scanner == null) {
+            return false;
+        }
+        boolean isFound = scanner.search(now, isCut);
+        long skipped = scanner.takeSkipped();
+        if (matcher != null && skipped > 0) {
+            events.count(Loss.SKIPPED_BYTES, skipped);
+        }
+        KafkaDirection peer = directions[1 - side];
+        if (isFound) {
+            List<Work> merged = new ArrayList<>();
+            for (Chunk chunk : scanner.remainder()) {
+                release(1 - side, chunk.offset(), held -> merged.add(new Work(1 - side, held)));
+                merged.add(new Work(side, chunk));
+            }
+            release(1 - side, Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held)));
+            prepend(merged);
+            if (matcher == null) {
+                long replayed = work.stream().mapToLong(each -> each.chunk().bytes().limit()).sum();
+                events.count(Loss.SKIPPED_BYTES, unidentified.capturedBytes() - replayed);
+            }
+            synchronize(side);
+        } else if (peer.heldBytes() > 0) {
+            // While the roles are unknown, the other side's own scanner has these chunks, too.
+            long offset = scanner.hasCandidate() ? scanner.position() : Long.MAX_VALUE;
+            release(1 - side, offset, side == client ? held -> acceptResponses(held, now) : held -> {});
+        }
+        return isFound;
+    }
+
+    private void release(int side, long peerOffset, Consumer<Chunk> receiver) {
+        for (Chunk held = directions[side].release(peerOffset); held != null; held = directions[side].release(peerOffset)) {
+            receiver.accept(held);
+        }
+    }
+
+    /** Starts to assemble frames at the next chunk of a side. The first side that gets here is the client. */
+    private void synchronize(int side) {
+        if (matcher == null) {
+            client = side;
+            TcpEndpoint broker = tcp.endpoint(1 - side);
+            matcher = new ExchangeMatcher(tcp.endpoint(side), broker, tcp.direction(1 - side), events);
+            events.addBrokerPort(broker.port());
+            events.count(Loss.MISSING_BYTES, unidentified.missingBytes());
+            release(side, Long.MAX_VALUE, held -> {});
+            directions[1 - side].stopSearch();
+            reportGap(matcher, 0);
+            reportGap(matcher, 1);
+        }
+        directions[side].stopSearch();
+        directions[side].assembler = new FrameAssembler(side == client ? matcher::request : matcher::response, matcher::invalidSize);
+    }
+
+    void onTimer(CaptureTime now) {
+        for (int side = 0; side < 2; side++) {
+            if (directions[side].hasCandidate()) {
+                search(side, now, false);
+                replay(now);
+            }
+        }
+    }
+
+    /** Decides all searches and emits the incomplete frames, because no more bytes will follow. */
+    void flush(CaptureTime now) {
+        int first = client >= 0 ? client : UnidentifiedTraffic.guessClient(tcp, events);
+        for (int side : new int[] {first, 1 - first, first}) {
+            while (search(side, now, true)) {
+                replay(now);
+            }
+            FrameAssembler assembler = directions[side].assembler;
+            if (assembler != null) {
+                directions[side].assembler = null;
+                events.count(Loss.SKIPPED_BYTES, assembler.finish());
+            }
+        }
+    }
+
+    /** Reports the in-flight requests, or what the connection was if it had none, and returns whether a request has this outcome. */
+    boolean finish(Kind outcome) {
+        if (matcher != null) {
+            reportGap(matcher, client);
+            reportGap(matcher, 1 - client);
+            return matcher.finish(outcome);
+        }
+        if (!isForeign) {
+            unidentified.report(tcp, client, directions[0].hasNearMiss() || directions[1].hasNearMiss(), events);
+        }
+        return false;
+    }
+
+    /** Finishes a connection that one side closed or reset. */
+    void finish(int closer, boolean isReset, Instant time) {
+        int side = client >= 0 ? client : UnidentifiedTraffic.guessClient(tcp, events);
+        Kind byClient = isReset ? Kind.RESET_BY_CLIENT : Kind.CLOSED_BY_CLIENT;
+        Kind byBroker = isReset ? Kind.RESET_BY_BROKER : Kind.CLOSED_BY_BROKER;
+        TcpEndpoint broker = tcp.endpoint(1 - side);
+        if (!finish(closer == side ? byClient : byBroker) && isReset && events.isBrokerPort(broker.port())) {
+            String detail = "connection reset by the " + (closer == side ? "client" : "broker");
+            events.report(CaptureEvent.of(Kind.CONNECTION_RESET, time, tcp.endpoint(side), broker, detail, 0));
+        }
+    }
+}

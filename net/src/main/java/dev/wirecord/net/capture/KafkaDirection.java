@@ -1,0 +1,66 @@
+package dev.wirecord.net.capture;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/** The framing state of one direction: either it is at a known position in a frame, or it searches for a boundary. */
+final class KafkaDirection {
+
+    /** A chunk that waits for the search in the other direction, which had reached {@code peerOffset} when the chunk arrived. */
+    record Held(Chunk chunk, long peerOffset) {}
+
+    @Nullable FrameAssembler assembler;
+    @Nullable BoundaryScanner scanner;
+
+    /** The scanner's rules if it searches for requests. */
+    @Nullable RequestRules requestRules;
+
+    /** The offset of the connection's first byte, if the handshake was captured. */
+    long origin = Long.MIN_VALUE;
+
+    /** The length of the current gap, which is reported when it ends. */
+    long gapBytes;
+
+    Instant gapTime = Instant.EPOCH;
+
+    private final ArrayDeque<Held> held = new ArrayDeque<>(0);
+    private long heldBytes;
+
+    boolean hasCandidate() {
+        return scanner != null && scanner.hasCandidate();
+    }
+
+    boolean hasNearMiss() {
+        return requestRules != null && requestRules.hasNearMiss();
+    }
+
+    void stopSearch() {
+        scanner = null;
+        requestRules = null;
+    }
+
+    void hold(Chunk chunk, long peerOffset) {
+        held.add(new Held(chunk, peerOffset));
+        heldBytes += chunk.weight();
+    }
+
+    /** Removes the next held chunk if it arrived before the other direction had passed an offset. */
+    @Nullable
+    Chunk release(long peerOffset) {
+        if (held.isEmpty() || held.element().peerOffset() > peerOffset) {
+            return null;
+        }
+        Chunk chunk = held.remove().chunk();
+        heldBytes -= chunk.weight();
+        return chunk;
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    long bufferedBytes() {
+        return heldBytes + (assembler == null ? 0 : assembler.bufferedBytes()) + (scanner == null ? 0 : scanner.bufferedBytes());
+    }
+}

@@ -1,0 +1,133 @@
+package dev.wirecord.net.capture;
+
+import dev.wirecord.net.capture.BoundaryScanner.Phase;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a candidate is a request, and not bytes that resemble one. */
+final class RequestRules implements BoundaryScanner.Rules {
+
+    private static final int MAX_ECHOES = 1024;
+
+    private final FrameChecks checks;
+    private final boolean isToBroker;
+    private final @Nullable ByteBuffer previous;
+    private final Set<Integer> echoes = new HashSet<>();
+    private boolean hasNearMiss;
+
+    /**
+     * Creates the rules for one search.
+     *
+     * @param isToBroker whether the receiver is probably a broker
+     * @param previous the connection's last request, if any
+     */
+    RequestRules(FrameChecks checks, boolean isToBroker, @Nullable ByteBuffer previous) {
+        this.checks = checks;
+        this.isToBroker = isToBroker;
+        this.previous = previous;
+    }
+
+    /** Notes the correlation id of what may be a response from the other side. */
+    void observeReply(Chunk chunk) {
+        ByteBuffer bytes = chunk.bytes();
+        if (bytes.limit() >= FrameChecks.RESPONSE_HEADER && FrameChecks.isResponseSize(bytes.getInt(0))) {
+            if (echoes.size() == MAX_ECHOES) {
+                echoes.clear();
+            }
+            echoes.add(bytes.getInt(Integer.BYTES));
+        }
+    }
+
+    /** Returns whether a candidate with a readable client id and an intact chain had too little evidence. */
+    boolean hasNearMiss() {
+        return hasNearMiss;
+    }
+
+    @Override
+    public int headerBytes() {
+        return FrameChecks.REQUEST_HEADER;
+    }
+
+    @Override
+    public boolean isCandidate(ByteBuffer bytes, int at) {
+        return checks.isRequestStart(bytes, at)
+                || (previous != null && FrameChecks.isRequestHeader(bytes, at) && hasKnownClientId(bytes, at));
+    }
+
+    @Override
+    public boolean isSuccessor(ByteBuffer bytes, int at, int previousAt) {
+        return checks.isRequestStart(bytes, at)
+                || (FrameChecks.isRequestHeader(bytes, at) && bytes.getShort(at + 12) == bytes.getShort(previousAt + 12)
+                        && FrameChecks.follows(FrameChecks.correlationId(bytes, at), FrameChecks.correlationId(bytes, previousAt)));
+    }
+
+    @Override
+    public boolean precedesTokens(ByteBuffer bytes, int at) {
+        return FrameChecks.precedesTokens(FrameChecks.apiKey(bytes, at), bytes.getShort(at + 6));
+    }
+
+    @Override
+    public boolean decodes(ByteBuffer frame) {
+        return checks.decodesAsRequest(frame);
+    }
+
+    @Override
+    public boolean accepts(BoundaryScanner scanner, Phase phase) {
+        ByteBuffer bytes = scanner.candidate();
+        int id = FrameChecks.correlationId(bytes, 0);
+        boolean isFinal = phase == Phase.EXPIRED || phase == Phase.CUT;
+        boolean isKnownClient = hasKnownClientId(bytes, 0);
+        boolean continues = previous != null && FrameChecks.follows(id, FrameChecks.correlationId(previous, 0));
+        if (isKnownClient && continues && (scanner.startsSegment() || isFinal)) {
+            return true;
+        }
+        // Zero is too common in payloads to count as an echo.
+        if (scanner.isComplete() && (scanner.coversAll() || isFinal) && echoes.contains(id) && (id != 0 || scanner.decodes())) {
+            return true;
+        }
+        if (phase == Phase.OPEN || (!isFinal && !scanner.endsExactly())) {
+            return false;
+        }
+        ByteBuffer clientId = FrameChecks.clientId(bytes, 0);
+        // Only a proxy changes the client id on a connection, so another id most likely belongs to a frame in a record value.
+        if (previous != null && !clientId.equals(FrameChecks.clientId(previous, 0))) {
+            return false;
+        }
+        boolean isReadable = isReadable(clientId);
+        if (scanner.coversAll() || continues) {
+            if (scanner.decodes() || ((isReadable || isToBroker) && scanner.isChained() && isContinuedByNext(bytes))) {
+                return true;
+            }
+            if (isFinal && scanner.startsSegment() && (isReadable || continues || (isToBroker && scanner.endsExactly()))) {
+                return true;
+            }
+        }
+        hasNearMiss |= isFinal && isReadable;
+        return false;
+    }
+
+    /** Returns whether the client id is that of the previous request, and not empty. */
+    private boolean hasKnownClientId(ByteBuffer bytes, int at) {
+        return previous != null
+                && bytes.getShort(at + 12) > 0
+                && FrameChecks.clientId(bytes, at).equals(FrameChecks.clientId(previous, 0));
+    }
+
+    private static boolean isContinuedByNext(ByteBuffer bytes) {
+        int next = Integer.BYTES + bytes.getInt(0);
+        return FrameChecks.clientId(bytes, 0).equals(FrameChecks.clientId(bytes, next))
+                && FrameChecks.follows(FrameChecks.correlationId(bytes, next), FrameChecks.correlationId(bytes, 0));
+    }
+
+    /** Returns whether a client id is not empty and has no control characters. */
+    private static boolean isReadable(ByteBuffer clientId) {
+        for (int i = Short.BYTES; i < clientId.limit(); i++) {
+            if (clientId.get(i) >= 0 && clientId.get(i) < ' ') {
+                return false;
+            }
+        }
+        return clientId.limit() > Short.BYTES;
+    }
+}
