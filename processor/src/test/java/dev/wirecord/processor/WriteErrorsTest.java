@@ -178,7 +178,7 @@ class WriteErrorsTest {
     @Test
     void valuesThatNoVersionHas() {
         String tooLong = ": a string of 40000 bytes is longer than Kafka's 32767";
-        String tooLarge = ": 65536 is not a uint16, which runs from 0 to 65535";
+        String tooLarge = ": a uint16 must be from 0 to 65535, but was 65536";
         for (int version = 0; version <= 3; version++) {
             assertInvalid("hostIsTooLong", version, "brokers[1].host", ", brokers[1].host" + tooLong);
             assertInvalid("portIsTooLarge", version, "brokers[1].port", ", brokers[1].port" + tooLarge);

@@ -42,7 +42,7 @@ abstract class BlockInput extends InputStream {
     /** Moves past compressed bytes and returns where they begin. */
     final int take(int length) throws EOFException {
         if (length > end - at) {
-            throw new EOFException("the stream ends where " + length + " more bytes should follow");
+            throw new EOFException("truncated stream: expected " + length + " more bytes");
         }
         int taken = at;
         at += length;

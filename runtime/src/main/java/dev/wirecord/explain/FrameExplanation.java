@@ -102,7 +102,7 @@ final class FrameExplanation {
 
     private void requireKnown(Optional<CodecEntry> entry, int version) {
         if (entry.isEmpty()) {
-            throw in.malformed("a request with API key " + bytes.getShort(SIZE_PREFIX) + ", which is unknown");
+            throw in.malformed("unknown API key " + bytes.getShort(SIZE_PREFIX));
         }
         Versions versions = entry.get().versions();
         if (versions.isNone()) {

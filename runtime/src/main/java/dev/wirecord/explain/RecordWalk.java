@@ -51,7 +51,7 @@ final class RecordWalk {
         in.skip(length);
         String about = body(body, batch.isControl());
         if (body.remaining() > 0) {
-            throw body.malformed("the record should have ended");
+            throw body.malformed("trailing bytes in the record");
         }
         advance(cursor);
         record.note = BatchWords.record(cursor.offset(), cursor.timestamp()) + about;

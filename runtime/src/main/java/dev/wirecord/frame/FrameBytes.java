@@ -44,7 +44,7 @@ public final class FrameBytes {
     public static void requireSize(int size, ReadLimits limits, long offset, int remaining) {
         if (size < 0 || size > limits.maxFrameBytes()) {
             String reason = size < 0
-                    ? "a frame of the negative size " + size
+                    ? "frame size must not be negative, but was " + size
                     : "a frame of " + size + " bytes, more than the limit of " + limits.maxFrameBytes();
             throw new MalformedMessageException(reason, (int) Math.min(offset, Integer.MAX_VALUE), remaining);
         }

@@ -36,7 +36,7 @@ public record RequestHeader(
 
     private static short int16(int value) {
         if (value != (short) value) {
-            throw new InvalidValueException(value + " is not an int16");
+            throw new InvalidValueException("API key and version must be int16, but one was " + value);
         }
         return (short) value;
     }

@@ -154,7 +154,7 @@ public final class Input extends NumberInput {
     String malformedString(int at, int length) {
         if (strict) {
             position = at;
-            throw malformed("a string of " + length + " bytes that are not UTF-8");
+            throw malformed("invalid UTF-8 in a string of " + length + " bytes");
         }
         return new String(copyOfRange(at, length), StandardCharsets.UTF_8);
     }
@@ -285,7 +285,7 @@ public final class Input extends NumberInput {
 
     private int requireLength(int length, String what) {
         if (length < 0) {
-            throw malformed(length == -1 ? "a null where this version has no null " + what : negative(length, what));
+            throw malformed(length == -1 ? what + " must not be null in this version" : negative(length, what));
         }
         return length;
     }
@@ -298,14 +298,14 @@ public final class Input extends NumberInput {
     }
 
     private static String negative(int length, String what) {
-        return "the negative " + what + " length " + length;
+        return "invalid " + what + " length " + length;
     }
 
     /** Reads the marker before a struct that may be null: whether the struct follows. */
     public boolean readStructMarker() {
         byte marker = readInt8();
         if (strict && marker != 1 && marker != -1) {
-            throw malformed("the marker " + marker + " before a struct, which is 1 or -1");
+            throw malformed("struct marker must be 1 or -1, but was " + marker);
         }
         return marker >= 0;
     }
@@ -314,7 +314,7 @@ public final class Input extends NumberInput {
     public boolean readTaggedStructMarker() {
         int marker = readUnsignedVarint();
         if (strict && marker != 1 && marker != 0) {
-            throw malformed("the marker " + marker + " before a tagged struct, which is 1 or 0");
+            throw malformed("tagged struct marker must be 1 or 0, but was " + marker);
         }
         return marker > 0;
     }
@@ -442,7 +442,7 @@ public final class Input extends NumberInput {
     /** Refuses bytes after the message. */
     public void requireEnd() {
         if (strict && position != limit) {
-            throw malformed("the message should have ended");
+            throw malformed("trailing bytes after the message");
         }
     }
 

@@ -173,7 +173,7 @@ public abstract sealed class Output permits ByteWriter {
      */
     public final int putUint16(int at, int value) {
         if (value >>> 16 != 0) {
-            throw InvalidValueException.of(value + " is not a uint16, which runs from 0 to 65535");
+            throw InvalidValueException.of("a uint16 must be from 0 to 65535, but was " + value);
         }
         return putInt16(at, (short) value);
     }
@@ -191,7 +191,7 @@ public abstract sealed class Output permits ByteWriter {
      */
     public final int putUint32(int at, long value) {
         if (value >>> 32 != 0) {
-            throw InvalidValueException.of(value + " is not a uint32, which runs from 0 to 4294967295");
+            throw InvalidValueException.of("a uint32 must be from 0 to 4294967295, but was " + value);
         }
         return putInt32(at, (int) value);
     }

@@ -58,7 +58,7 @@ final class BatchWalk {
         }
         long claimed = (long) BatchHeader.PREFIX_SIZE + length();
         if (claimed < BatchHeader.smallestSize(0) || claimed > LARGEST_SIZE) {
-            throw corrupt("a batch length of " + (claimed - BatchHeader.PREFIX_SIZE));
+            throw corrupt("invalid batch length " + (claimed - BatchHeader.PREFIX_SIZE));
         }
         if (left < BatchHeader.SIZE_UP_TO_MAGIC) {
             return false;
@@ -72,10 +72,11 @@ final class BatchWalk {
         int magic = magic();
         int smallest = BatchHeader.smallestSize(magic);
         if (smallest == 0) {
-            throw corrupt("magic " + magic + ", where 0 to 2 are known");
+            throw corrupt("magic must be from 0 to 2, but was " + magic);
         }
         if (claimed < smallest) {
-            throw corrupt("a batch of " + claimed + " bytes, where magic " + magic + " needs " + smallest);
+            throw corrupt(
+                    "a batch of magic " + magic + " must have at least " + smallest + " bytes, but had " + claimed);
         }
     }
 

@@ -31,11 +31,11 @@ public record ControlRecord(short version, short typeId, ByteBuffer value) {
         }
         ByteBuffer key = record.key();
         if (key == null || key.remaining() < KEY_SIZE || key.getShort(0) < 0) {
-            throw corrupt(record, "the key of a control record has a version and a type, of two bytes each");
+            throw corrupt(record, "a control record key must have an int16 version and an int16 type");
         }
         ControlRecord control = new ControlRecord(key.getShort(0), key.getShort(2), record.value());
         if (control.type().isTransactionEnd() && !control.hasMarker()) {
-            throw corrupt(record, "the end of a transaction has a version and an epoch, of two and four bytes");
+            throw corrupt(record, "a transaction marker must have an int16 version and an int32 epoch");
         }
         return control;
     }

@@ -124,7 +124,7 @@ sealed class DefaultBatch extends RecordBatch permits BufferBatch {
         int count = recordCount();
         int lastDelta = lastOffsetDelta();
         if (count < 0) {
-            throw corrupt("a record count of " + count, -1);
+            throw corrupt("invalid record count " + count, -1);
         }
         if (lastDelta > 0 && baseOffset() > Long.MAX_VALUE - lastDelta) {
             throw corrupt("offsets of more than 63 bits", -1);

@@ -43,7 +43,7 @@ final class InflatedInput {
 
     /** What is wrong with the compressed bytes; gzip does not say it when they end in its header. */
     static String reason(IOException e) {
-        return e.getMessage() == null ? "the compressed bytes end too early" : e.getMessage();
+        return e.getMessage() == null ? "the compressed data is truncated" : e.getMessage();
     }
 
     /**

@@ -76,7 +76,7 @@ final class LegacyMessages {
         }
         int magic = inner[at + BatchHeader.MAGIC];
         if (magic < 0 || magic > 1) {
-            throw batch.corrupt("magic " + magic + " in a compressed message, where 0 and 1 can be", index);
+            throw batch.corrupt("inner message magic must be 0 or 1, but was " + magic, index);
         }
         if (size < BatchHeader.smallestSize(magic) - BatchHeader.PREFIX_SIZE) {
             throw batch.corrupt("a message of " + size + " bytes", index);

@@ -161,7 +161,7 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
      */
     public final RecordBatch requireValid() {
         if (!isChecksumValid()) {
-            throw corrupt("the bytes do not have the checksum " + String.format(Locale.ROOT, "%08x", checksum()), -1);
+            throw corrupt("checksum mismatch: the stored CRC is " + String.format(Locale.ROOT, "%08x", checksum()), -1);
         }
         requireValidHeader();
         return this;

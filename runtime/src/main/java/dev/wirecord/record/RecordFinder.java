@@ -60,7 +60,7 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
         } catch (IOException e) {
             throw corrupt(InflatedInput.reason(e));
         } catch (IndexOutOfBoundsException behindTheArray) {
-            throw corrupt("it should have ended");
+            throw corrupt("trailing bytes in the record");
         }
     }
 
@@ -90,7 +90,7 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
             fill(LONGEST_VARINT);
         }
         if (position == limit) {
-            throw new NumberFormatException("the header counts " + count + " records, and there are " + (index + 1));
+            throw new NumberFormatException("the header counts " + count + " records, but there are " + (index + 1));
         }
         int body = Zigzag.endOfInt(buffer, position);
         int length = Zigzag.readInt(buffer, position, body);

@@ -142,6 +142,6 @@ abstract sealed class RecordParser permits RecordFinder {
     }
 
     private static NumberFormatException wrongEnd(int found, int claimed) {
-        return new NumberFormatException("it has " + found + " bytes, and its length is " + claimed);
+        return new NumberFormatException("its length field is " + claimed + ", but it has " + found + " bytes");
     }
 }

@@ -146,7 +146,7 @@ class MessageCodecTest {
         MalformedMessageException error =
                 assertThrows(MalformedMessageException.class, () -> codec.at(0).decode(hex("0002 6869 00")));
 
-        assertEquals("PingRequest v0, byte 4: the message should have ended (1 byte left)", error.getMessage());
+        assertEquals("PingRequest v0, byte 4: trailing bytes after the message (1 byte left)", error.getMessage());
     }
 
     @Test

@@ -100,10 +100,10 @@ class BadBytesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'01 00 ff 0000 00 00 00', , the message should have ended",
+        "'01 00 ff 0000 00 00 00', , trailing bytes after the message",
         "'01 00 ff 0000 00 02 01 01 00 01 01 00', taggedFields, tag 1 twice",
         "'01 00 ff 0000 00 01 01 02 00 00', seal, tagged field 1 should have ended 1 byte later",
-        "'01 00 07 00', cabin, the marker 7 before a struct",
+        "'01 00 07 00', cabin, 'struct marker must be 1 or -1, but was 7'",
         "'01 00 ff 0000 00 ffffffff0f', taggedFields, a tag section of 4294967295 fields"
     })
     void bytesThatMakeNoSense(String bytes, String path, String reason) {

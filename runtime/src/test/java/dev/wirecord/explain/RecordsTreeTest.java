@@ -117,9 +117,9 @@ class RecordsTreeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'0000000000000000 7fffffff', 'a batch length of 2147483647'",
-        "'0000000000000000 00000000', 'a batch length of 0'",
-        "'0000000000000000 00000031 00000000 03', 'magic 3, where 0 to 2 are known'"
+        "'0000000000000000 7fffffff', 'invalid batch length 2147483647'",
+        "'0000000000000000 00000000', 'invalid batch length 0'",
+        "'0000000000000000 00000031 00000000 03', 'magic must be from 0 to 2, but was 3'"
     })
     void whatIsNoBatchIsShownUpToItsLength(String bytes, String reason) {
         MessageTree tree = explain(hex(bytes));

@@ -65,7 +65,7 @@ class ApiVersionsFallbackTest {
         ByteBuffer frame = hexBuffer("00000007", HEADER, "002300");
 
         assertEquals(
-                "ApiVersionsResponse v3, byte 11: a null where this version has no null array (0 bytes left)",
+                "ApiVersionsResponse v3, byte 11: array must not be null in this version (0 bytes left)",
                 assertThrows(MalformedMessageException.class, () -> frames.decodeResponse(frame, 18, 3))
                         .getMessage());
         assertEquals(0, frame.position());

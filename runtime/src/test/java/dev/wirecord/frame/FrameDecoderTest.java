@@ -125,8 +125,8 @@ class FrameDecoderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ffffffff, a frame of the negative size -1",
-        "80000000, a frame of the negative size -2147483648",
+        "ffffffff, 'frame size must not be negative, but was -1'",
+        "80000000, 'frame size must not be negative, but was -2147483648'",
         "06400001, 'a frame of 104857601 bytes, more than the limit of 104857600'",
         "7fffffff, 'a frame of 2147483647 bytes, more than the limit of 104857600'"
     })

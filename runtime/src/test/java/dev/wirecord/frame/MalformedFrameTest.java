@@ -40,8 +40,8 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ffffffff, a frame of the negative size -1",
-        "80000000, a frame of the negative size -2147483648",
+        "ffffffff, 'frame size must not be negative, but was -1'",
+        "80000000, 'frame size must not be negative, but was -2147483648'",
         "06400001, 'a frame of 104857601 bytes, more than the limit of 104857600'",
         "7fffffff, 'a frame of 2147483647 bytes, more than the limit of 104857600'",
         "06400000, a frame of 104857600 bytes",
@@ -83,11 +83,11 @@ class MalformedFrameTest {
     @Test
     void bytesBehindTheBodyButInsideTheFrame() {
         assertMalformed(
-                "PingRequest v0, byte 20: the message should have ended (2 bytes left)",
+                "PingRequest v0, byte 20: trailing bytes after the message (2 bytes left)",
                 hexBuffer("00000012", REQUEST, "aabb"));
         ByteBuffer response = hexBuffer("00000007", RESPONSE, "aa");
         assertEquals(
-                "PingResponse v0, byte 10: the message should have ended (1 byte left)",
+                "PingResponse v0, byte 10: trailing bytes after the message (1 byte left)",
                 assertThrows(MalformedMessageException.class, () -> frames.decodeResponse(response, 1000, 0))
                         .getMessage());
         assertEquals(0, response.position());

@@ -67,7 +67,7 @@ class ReadProfileTest {
     @ParameterizedTest
     @ValueSource(strings = {"fffe", "8000"})
     void int16LengthsBelowMinusOne(String bytes) {
-        String reason = "the negative string length " + (bytes.equals("fffe") ? -2 : -32768);
+        String reason = "invalid string length " + (bytes.equals("fffe") ? -2 : -32768);
 
         assertOnlyKafkaReads(null, reason, ByteReader::readNullableString, bytes);
         assertBothRefuse(reason, ByteReader::readString, bytes);
@@ -76,8 +76,8 @@ class ReadProfileTest {
     @ParameterizedTest
     @CsvSource({"fffffffe, -2", "80000000, -2147483648"})
     void int32LengthsBelowMinusOne(String bytes, int length) {
-        String ofBytes = "the negative bytes length " + length;
-        String ofAnArray = "the negative array length " + length;
+        String ofBytes = "invalid bytes length " + length;
+        String ofAnArray = "invalid array length " + length;
 
         assertOnlyKafkaReads(-1, ofBytes, ByteReader::readNullableBytesLength, bytes);
         assertOnlyKafkaReads(-1, ofAnArray, ByteReader::readNullableArrayLength, bytes);
@@ -88,9 +88,9 @@ class ReadProfileTest {
     @ParameterizedTest
     @CsvSource({"ffffffff0f, -2", "8180808008, -2147483648"})
     void compactLengthsAbove31Bits(String bytes, int length) {
-        String ofAString = "the negative string length " + length;
-        String ofBytes = "the negative bytes length " + length;
-        String ofAnArray = "the negative array length " + length;
+        String ofAString = "invalid string length " + length;
+        String ofBytes = "invalid bytes length " + length;
+        String ofAnArray = "invalid array length " + length;
 
         assertOnlyKafkaReads(null, ofAString, ByteReader::readCompactNullableString, bytes);
         assertOnlyKafkaReads(-1, ofBytes, ByteReader::readCompactNullableBytesLength, bytes);
@@ -102,12 +102,12 @@ class ReadProfileTest {
 
     @Test
     void nullWhereThereIsNone() {
-        assertBothRefuse("a null where this version has no null string", ByteReader::readString, "ffff");
-        assertBothRefuse("a null where this version has no null string", ByteReader::readCompactString, "00");
-        assertBothRefuse("a null where this version has no null bytes", ByteReader::readBytesLength, "ffffffff");
-        assertBothRefuse("a null where this version has no null bytes", ByteReader::readCompactBytesLength, "00");
-        assertBothRefuse("a null where this version has no null array", ByteReader::readArrayLength, "ffffffff");
-        assertBothRefuse("a null where this version has no null array", ByteReader::readCompactArrayLength, "00");
+        assertBothRefuse("string must not be null in this version", ByteReader::readString, "ffff");
+        assertBothRefuse("string must not be null in this version", ByteReader::readCompactString, "00");
+        assertBothRefuse("bytes must not be null in this version", ByteReader::readBytesLength, "ffffffff");
+        assertBothRefuse("bytes must not be null in this version", ByteReader::readCompactBytesLength, "00");
+        assertBothRefuse("array must not be null in this version", ByteReader::readArrayLength, "ffffffff");
+        assertBothRefuse("array must not be null in this version", ByteReader::readCompactArrayLength, "00");
     }
 
     @ParameterizedTest
@@ -126,7 +126,7 @@ class ReadProfileTest {
             })
     void invalidUtf8(String utf8) {
         int length = utf8.length() / 2;
-        String reason = "a string of " + length + " bytes that are not UTF-8";
+        String reason = "invalid UTF-8 in a string of " + length + " bytes";
         String replaced = new String(hex(utf8), StandardCharsets.UTF_8);
 
         assertOnlyKafkaReads(replaced, reason, ByteReader::readString, String.format("%04x", length) + utf8);
@@ -146,7 +146,7 @@ class ReadProfileTest {
     @ParameterizedTest
     @CsvSource({"00, 0, true", "02, 2, true", "7f, 127, true", "fe, -2, false", "80, -128, false"})
     void structMarkersOtherThanOneAndMinusOne(String bytes, int marker, boolean present) {
-        String reason = "the marker " + marker + " before a struct, which is 1 or -1";
+        String reason = "struct marker must be 1 or -1, but was " + marker;
 
         assertOnlyKafkaReads(present, reason, ByteReader::readStructMarker, bytes);
     }
@@ -154,7 +154,7 @@ class ReadProfileTest {
     @ParameterizedTest
     @CsvSource({"02, 2, true", "ffffffff0f, -1, false"})
     void taggedStructMarkersOtherThanOneAndZero(String bytes, int marker, boolean present) {
-        String reason = "the marker " + marker + " before a tagged struct, which is 1 or 0";
+        String reason = "tagged struct marker must be 1 or 0, but was " + marker;
 
         assertOnlyKafkaReads(present, reason, ByteReader::readTaggedStructMarker, bytes);
     }
@@ -244,7 +244,7 @@ class ReadProfileTest {
 
     @Test
     void bytesBehindTheMessage() {
-        assertRefused("the message should have ended", strict("0a"), ByteReader::requireEnd);
+        assertRefused("trailing bytes after the message", strict("0a"), ByteReader::requireEnd);
         assertDoesNotThrow(() -> kafka("0a").requireEnd());
         assertDoesNotThrow(() -> strict("").requireEnd());
     }

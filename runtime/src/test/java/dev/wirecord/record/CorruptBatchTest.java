@@ -66,7 +66,7 @@ class CorruptBatchTest {
         bytes[MAGIC] = magic;
 
         assertEquals(
-                "batch at byte 0, offset 0: magic " + magic + ", where 0 to 2 are known",
+                "batch at byte 0, offset 0: magic must be from 0 to 2, but was " + magic,
                 assertCorrupt(Records.of(bytes)).getMessage());
     }
 
@@ -116,10 +116,10 @@ class CorruptBatchTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "-1 | a record count of -1",
+                "-1 | invalid record count -1",
                 "1  | the header counts 1 records, and bytes follow them",
-                "3  | the header counts 3 records, and there are 2",
-                "2147483647 | the header counts 2147483647 records, and there are 2",
+                "3  | the header counts 3 records, but there are 2",
+                "2147483647 | the header counts 2147483647 records, but there are 2",
             })
     void countsThatAreNotThoseOfTheRecords(int count, String reason) {
         byte[] bytes = with(COUNT, count);

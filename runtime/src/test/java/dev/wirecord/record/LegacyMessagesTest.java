@@ -144,7 +144,7 @@ class LegacyMessagesTest {
         assertRefused("a compressed batch whose value is null", OptionalInt.empty(), message(0, 1, 1, 0, null, null));
         assertRefused("a compressed batch without a record", OptionalInt.empty(), message(0, 1, 1, 0, null, gzip()));
         assertRefused(
-                "magic 2 in a compressed message, where 0 and 1 can be",
+                "inner message magic must be 0 or 1, but was 2",
                 OptionalInt.of(0),
                 message(0, 1, 1, 0, null, gzip(message(0, 2, 0, 0, KEY, new byte[20]))));
         byte[] nested = message(0, 1, 1, 0, null, gzip(message(0, 1, 0, 0, KEY, VALUE)));

@@ -1,4 +1,4 @@
-/** A program with a message of its own and those of Kafka, as a module. */
+/** A module with a custom message and Kafka's catalog. */
 module org.example.parcels {
     requires static dev.wirecord.annotation;
     requires dev.wirecord.kafka;

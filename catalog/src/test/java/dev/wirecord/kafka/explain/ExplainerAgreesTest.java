@@ -127,7 +127,7 @@ class ExplainerAgreesTest {
         } catch (MalformedMessageException e) {
             Failure expected = new Failure(e.fieldPath().orElse(""), e.offset(), e.reason(), e.remaining());
             assertEquals(expected, tree.failure(), e.getMessage());
-            boolean behindTheMessage = e.reason().equals("the message should have ended");
+            boolean behindTheMessage = e.reason().equals("trailing bytes after the message");
             assertEquals(behindTheMessage, e.fieldPath().isEmpty(), e.getMessage());
             return false;
         }

@@ -174,7 +174,7 @@ class StoredFilesTest {
 
         assertHas(
                 explain(payments).expect(1),
-                "batch at byte 0, offset 0: the bytes do not have the checksum",
+                "batch at byte 0, offset 0: checksum mismatch: the stored CRC is",
                 "\"order-1\"",
                 (third - second) + " bytes from byte " + second + " on are no batch. The next one begins at byte "
                         + third,

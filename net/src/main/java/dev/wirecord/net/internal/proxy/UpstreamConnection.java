@@ -115,7 +115,7 @@ final class UpstreamConnection implements AutoCloseable {
             throw new EOFException("it closed the connection");
         }
         if (RequestId.peekResponse(frames().head()) != RequestId.peek(request).correlationId()) {
-            throw new ProtocolException("its response has the wrong correlation id");
+            throw new ProtocolException("its response has an unexpected correlation id");
         }
         ByteBuffer response = frames().whole();
         transport().setReadTimeout(Duration.ZERO);

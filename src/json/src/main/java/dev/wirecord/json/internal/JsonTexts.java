@@ -62,7 +62,7 @@ public final class JsonTexts {
         try (JsonParser parser = MAPPER.createParser(unmarked)) {
             return parse(parser);
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory can be read", e);
+            throw new UncheckedIOException("Failed to read an in-memory string", e);
         }
     }
 
@@ -97,7 +97,7 @@ public final class JsonTexts {
         try {
             return VisibleText.ofJson(MAPPER.writer(printer).writeValueAsString(json));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON nodes always has a text", e);
+            throw new IllegalStateException("Failed to serialize a JSON tree", e);
         }
     }
 }

@@ -4,9 +4,9 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 
 /**
- * Asks where a parcel is.
+ * Requests the location of a parcel.
  *
- * @param number the number on the parcel
+ * @param number the parcel's tracking number
  */
 @KafkaMessage(apiKey = 1000, type = MessageType.REQUEST, versions = "0")
 record FindParcelRequest(String number) {}

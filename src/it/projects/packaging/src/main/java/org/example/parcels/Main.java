@@ -7,7 +7,7 @@ import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 
-/** Prints a request of its own and one of Kafka's, whose codecs come from different jars. */
+/** Prints a custom request and a Kafka request, whose codecs come from different jars. */
 public final class Main {
 
     private Main() {}
