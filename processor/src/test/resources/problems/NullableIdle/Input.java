@@ -15,18 +15,18 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @Nullable String name,
-            //               ^ note [NullableIdle] name is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
+            //               ^ note [NullableIdle] name is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
             @KafkaField(versions = "2+") byte @Nullable [] raw,
-            //                                             ^ note [NullableIdle] raw is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "2+"` only if the field is unreleased.
+            //                                             ^ note [NullableIdle] raw is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "2+"` only if the field is unreleased.
             @KafkaField(versions = "1+") @Nullable List<Entry> entries,
-            //                                                 ^ note [NullableIdle] entries is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "1+"` only if the field is unreleased.
+            //                                                 ^ note [NullableIdle] entries is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "1+"` only if the field is unreleased.
             @Nullable TaggedFields others,
-            //                     ^ note [NullableIdle] others is never null in any version, and its type says that it may be. Remove `@Nullable`.
+            //                     ^ note [NullableIdle] others is never null in any version, but its type is nullable. Remove `@Nullable`.
             @SuppressWarnings("wirecord") @Nullable String meant,
             @KafkaField(nullable = "0+") @Nullable String said,
             String never) {}
 
     @NullUnmarked
     record Entry(@Nullable String unmarked) {}
-    //                            ^ note [NullableIdle] unmarked is never null in any version, and its type says that it may be. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
+    //                            ^ note [NullableIdle] unmarked is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.
 }

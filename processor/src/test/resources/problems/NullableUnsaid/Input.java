@@ -14,11 +14,11 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @KafkaField(nullable = "2+") String name,
-            //                     ^ warning [NullableUnsaid] name may be null in versions 2+, and its type in this @NullMarked scope says that it never is. Write `@Nullable String name`.
+            //                     ^ warning [NullableUnsaid] name may be null in versions 2+, but its type is non-null in this @NullMarked scope. Write `@Nullable String name`.
             @KafkaField(nullable = "0+") byte[] raw,
-            //                     ^ warning [NullableUnsaid] raw may be null in versions 0+, and its type in this @NullMarked scope says that it never is. Write `byte @Nullable [] raw`.
+            //                     ^ warning [NullableUnsaid] raw may be null in versions 0+, but its type is non-null in this @NullMarked scope. Write `byte @Nullable [] raw`.
             @KafkaField(nullable = "0+") List<Entry> entries,
-            //                     ^ warning [NullableUnsaid] entries may be null in versions 0+, and its type in this @NullMarked scope says that it never is. Write `@Nullable List<Input.Entry> entries`.
+            //                     ^ warning [NullableUnsaid] entries may be null in versions 0+, but its type is non-null in this @NullMarked scope. Write `@Nullable List<Input.Entry> entries`.
             @KafkaField(nullable = "0+") @Nullable String said,
             @KafkaField(nullable = "0+") byte @Nullable [] saidToo,
             @KafkaField(nullable = "0+") @Nullable List<Entry> saidAsWell,

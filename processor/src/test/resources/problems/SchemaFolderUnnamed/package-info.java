@@ -1,6 +1,6 @@
 /** Messages that are described elsewhere. */
     @KafkaSchemas
- // ^ [SchemaFolderUnnamed] No folder of schemas is named. Pass the processor option `-Awirecord.schemas=<folder>`.
+ // ^ [SchemaFolderUnnamed] No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`.
 package org.example;
 
 import dev.wirecord.annotation.KafkaSchemas;

@@ -9,5 +9,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(int id, @KafkaField(versions = "1+") TaggedFields unknown) {}
-    //                          ^ [TaggedFieldsAnnotated] unknown keeps what no field knows, and @KafkaField says nothing about that. Remove @KafkaField.
+    //                          ^ [TaggedFieldsAnnotated] unknown holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField.
 }
