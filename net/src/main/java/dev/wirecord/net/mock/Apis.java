@@ -25,12 +25,12 @@ public final class Apis {
     /** Registers a synchronous handler for a request type. */
     public <Q extends KafkaRequest<R>, R> Apis register(
             Class<Q> request, BiFunction<? super Q, MockRequestContext, ? extends R> handler) {
-        return registerAsync(
+        return registerDelayed(
                 request, (requested, context) -> CompletableFuture.completedFuture(handler.apply(requested, context)));
     }
 
     /** Registers an asynchronous handler for a request type. No thread blocks while the response is pending. */
-    public <Q extends KafkaRequest<R>, R> Apis registerAsync(
+    public <Q extends KafkaRequest<R>, R> Apis registerDelayed(
             Class<Q> request,
             BiFunction<? super Q, MockRequestContext, ? extends CompletionStage<? extends R>> handler) {
         BiFunction<Object, MockRequestContext, CompletionStage<Object>> former = handlers.put(

@@ -51,7 +51,7 @@ public final class FetchHandler implements ApiHandler {
 
     @Override
     public void serve(Apis apis) {
-        apis.registerAsync(FetchRequest.class, this::fetch);
+        apis.registerDelayed(FetchRequest.class, this::fetch);
     }
 
     @Override

@@ -48,8 +48,8 @@ final class ClassicProtocol implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.registerAsync(JoinGroupRequest.class, this::join)
-                .registerAsync(SyncGroupRequest.class, this::sync)
+        apis.registerDelayed(JoinGroupRequest.class, this::join)
+                .registerDelayed(SyncGroupRequest.class, this::sync)
                 .register(HeartbeatRequest.class, this::heartbeat)
                 .register(LeaveGroupRequest.class, this::leave);
     }

@@ -35,7 +35,7 @@ final class ConsumerProtocol implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.registerAsync(ConsumerGroupHeartbeatRequest.class, this::heartbeat);
+        apis.registerDelayed(ConsumerGroupHeartbeatRequest.class, this::heartbeat);
     }
 
     private CompletionStage<ConsumerGroupHeartbeatResponse> heartbeat(

@@ -58,7 +58,7 @@ final class ShareFetches implements Handlers {
 
     @Override
     public void serve(Apis apis) {
-        apis.registerAsync(ShareFetchRequest.class, this::fetch);
+        apis.registerDelayed(ShareFetchRequest.class, this::fetch);
     }
 
     private CompletionStage<ShareFetchResponse> fetch(ShareFetchRequest request, MockRequestContext context) {
