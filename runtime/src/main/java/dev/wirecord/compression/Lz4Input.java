@@ -78,7 +78,7 @@ final class Lz4Input extends BlockInput {
             return -1;
         }
         if (length > blockSize) {
-            throw new IOException("a block of " + length + " bytes, where the frame allows " + blockSize);
+            throw new IOException("block size must be at most " + blockSize + ", but was " + length);
         }
         at = take(length);
         if (blockChecksums && hash.hash(bytes, at, length, 0) != Lz4Frame.getInt(bytes, take(Integer.BYTES))) {

@@ -45,7 +45,7 @@ final class RecordWalk {
         OpenNode record = tree.section(NodeKind.RECORD, "[" + index + "]", "Record", "", in.offset());
         int length = new PartReader(in, tree).varint("length", "number of bytes that follow");
         if (length < 0 || length > in.remaining()) {
-            throw in.malformed("a length of " + length + ", where " + in.remaining() + " bytes are left");
+            throw in.malformed("invalid length " + length + " with " + in.remaining() + " bytes left");
         }
         ByteReader body = insides.reader(in.offset(), in.offset() + length);
         in.skip(length);

@@ -55,7 +55,7 @@ final class InflatedInput {
         long rest = (long) max - total + present;
         if ((long) prefix + length > rest) {
             throw new NumberFormatException(
-                    "a length of " + length + ", where decompression may yield " + rest + " bytes");
+                    "length " + length + " does not fit in the " + rest + " bytes that decompression may yield");
         }
         return prefix + length;
     }

@@ -31,7 +31,7 @@ record LegacyMessage(long timestamp, int keyStart, int keyLength, int valueStart
         // Kafka does not look at bytes behind the value.
         if (Math.max(valueLength, 0) > end - valueStart) {
             throw new NumberFormatException(
-                    "a value of " + valueLength + " bytes, where " + (end - valueStart) + " are left");
+                    "invalid value length " + valueLength + " with " + (end - valueStart) + " bytes left");
         }
         long timestamp = magic == 0 ? BatchHeader.NO_TIMESTAMP : BigEndian.getLong(bytes, at + LegacyBatch.TIMESTAMP);
         return new LegacyMessage(timestamp, keyStart, Math.max(keyLength, -1), valueStart, Math.max(valueLength, -1));

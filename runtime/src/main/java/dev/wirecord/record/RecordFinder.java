@@ -113,7 +113,7 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
     }
 
     private static NumberFormatException wrongLength(int length, int left) {
-        return new NumberFormatException("a length of " + length + ", where " + Math.max(0, left) + " bytes are left");
+        return new NumberFormatException("invalid length " + length + " with " + Math.max(0, left) + " bytes left");
     }
 
     /** The number of the record in its batch, from 0; -1 before the first. */

@@ -97,7 +97,7 @@ class CorruptBatchTest {
         assertEquals(42, error.baseOffset());
         assertEquals(OptionalInt.of(0), error.recordIndex());
         assertEquals(
-                "batch at byte " + good.length + ", offset 42, record 0: a length of 1, where 16 bytes are left",
+                "batch at byte " + good.length + ", offset 42, record 0: invalid length 1 with 16 bytes left",
                 error.getMessage());
     }
 

@@ -115,7 +115,7 @@ class DecompressionLimitsTest {
     void oneBatchMayComeTo100MiB() {
         assertEquals(1, count(zeros(Compression.ZSTD, 100 * MIB - 13)));
         assertEquals(
-                "a length of 104857597, where decompression may yield 104857600 bytes",
+                "length 104857597 does not fit in the 104857600 bytes that decompression may yield",
                 assertCorrupt(zeros(Compression.ZSTD, 100 * MIB - 12)).reason());
         assertEquals(new DecompressionLimits(100 * MIB, Integer.MAX_VALUE), DecompressionLimits.DEFAULT);
     }
@@ -199,7 +199,7 @@ class DecompressionLimitsTest {
         Allocation.assertSmall(() -> assertThrows(CorruptBatchException.class, () -> count(Records.of(count))));
         Allocation.assertSmall(() -> assertThrows(CorruptBatchException.class, () -> count(Records.of(length))));
         assertEquals(
-                "a length of 2147483647, where decompression may yield 104857600 bytes",
+                "length 2147483647 does not fit in the 104857600 bytes that decompression may yield",
                 assertCorrupt(Records.of(length)).reason());
     }
 

@@ -217,6 +217,6 @@ class LegacyMessagesTest {
         ByteBuffer.wrap(value).putInt(23, 2);
 
         assertRefused("a key of 100 bytes", OptionalInt.of(0), key);
-        assertRefused("a value of 2 bytes, where 1 are left", OptionalInt.of(0), value);
+        assertRefused("invalid value length 2 with 1 bytes left", OptionalInt.of(0), value);
     }
 }

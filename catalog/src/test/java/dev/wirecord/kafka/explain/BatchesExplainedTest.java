@@ -319,7 +319,7 @@ class BatchesExplainedTest {
             assertEquals(damaged.offset() + 1, error.offset());
             assertEquals(damaged.end(), error.end());
             assertEquals(
-                    "a length of -1, where " + (damaged.size() - 1) + " bytes are left",
+                    "invalid length -1 with " + (damaged.size() - 1) + " bytes left",
                     error.failure().reason());
         }
         Explained.requireTiled(tree.root());
