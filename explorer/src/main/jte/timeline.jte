@@ -1,25 +1,48 @@
 @import dev.wirecord.explorer.site.Layout
 @import dev.wirecord.explorer.timeline.Timeline
 @import dev.wirecord.explorer.timeline.TimelineBar
+@import dev.wirecord.explorer.timeline.TimelineOverview
 @param Timeline page
-${Layout.standalone("Kafka requests, " + page.began(), "What clients and brokers said, request by request.", @`
+@param TimelineOverview overview
+${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traffic, and each request with its response.", @`
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' file:; style-src 'self' file:; img-src 'self' file:; base-uri 'none'; form-action 'none'">
 <link rel="stylesheet" href="assets/timeline.css">
 <script src="assets/timeline.js" defer></script>
 `, @`
-<h1>What clients and brokers said</h1>
+<h1>Kafka traffic</h1>
 <dl class="facts">
-<div><dt>Began</dt><dd>${page.began()}</dd></div>
-<div><dt>Lasted</dt><dd>${page.length()}</dd></div>
-<div><dt>Requests</dt><dd>${page.count(page.rows().size())}</dd></div>
-<div><dt>With errors</dt><dd class="${page.wrong() > 0 ? "bad" : null}">${page.count(page.wrong())}</dd></div>
-<div><dt>Without an answer</dt><dd class="${page.unanswered() > 0 ? "bad" : null}">${page.count(page.unanswered())}</dd></div>
+<div><dt>Start</dt><dd>${page.began()}</dd></div>
+<div><dt>Duration</dt><dd>${overview.duration()}</dd></div>
+<div><dt>Requests</dt><dd><a href="#requests">${overview.count(overview.totals().requests())}</a></dd></div>
+<div><dt>With errors</dt><dd class="${overview.totals().withErrors() > 0 ? "bad" : null}">${overview.count(overview.totals().withErrors())}</dd></div>
+<div><dt>Without a response</dt><dd class="${overview.totals().withoutResponse() > 0 ? "bad" : null}">${overview.count(overview.totals().withoutResponse())}</dd></div>
 </dl>
 @for(var note : page.notes())
 <p role="status">${note}</p>
 @endfor
+<div class="summary">
+@for(var table : overview.tables())
+<details id="summary-${table.id()}" open>
+<summary>${table.title()}</summary>
+@if(!table.note().isEmpty())
+<p class="quiet">${table.note()}</p>
+@endif
+<div class="scroll" tabindex="0" role="region" aria-label="${table.title()}">
+<table class="list">
+<thead><tr>@for(int column = 0; column < table.columns().size(); column++)<th scope="col" class="${table.numeric().contains(column) ? "number" : null}">${table.columns().get(column)}</th>@endfor</tr></thead>
+<tbody>
+@for(var cells : table.rows())
+<tr>@for(int column = 0; column < cells.size(); column++)<td class="${table.numeric().contains(column) ? "number" : null}">${cells.get(column)}</td>@endfor</tr>
+@endfor
+</tbody>
+</table>
+</div>
+</details>
+@endfor
+</div>
+<h2 id="requests">Requests</h2>
 @if(!page.errors().isEmpty())
-<ul class="found" aria-label="Errors, and when each came first">
+<ul class="found" aria-label="Errors and their first occurrence">
 @for(var error : page.errors())
 <li><a href="#${error.first()}">${error.name()}</a> ${error.count() == 1 ? "once, at " : page.count(error.count()) + " times, first at "}${error.since()}</li>
 @endfor
@@ -36,7 +59,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "What clients and brokers
 <details class="connections">
 <summary>${page.connections().size() == 1 ? "1 connection" : page.count(page.connections().size()) + " connections"}</summary>
 <table class="list">
-<thead><tr><th scope="col">Connection</th><th scope="col">Client</th><th scope="col" class="number">Requests</th><th scope="col" class="number">With errors</th><th scope="col" class="number">Without an answer</th></tr></thead>
+<thead><tr><th scope="col">Connection</th><th scope="col">Client</th><th scope="col" class="number">Requests</th><th scope="col" class="number">With errors</th><th scope="col" class="number">Without a response</th></tr></thead>
 <tbody>
 @for(var connection : page.connections())
 <tr><td><span class="lane k${connection.number() % 8}">${connection.number()}</span></td><th scope="row">${connection.text()}</th><td class="number">${connection.exchanges()}</td><td class="number">${connection.errors()}</td><td class="number">${connection.unanswered()}</td></tr>
@@ -67,28 +90,41 @@ ${Layout.standalone("Kafka requests, " + page.began(), "What clients and brokers
 @endfor
 </optgroup>
 </select>
+@for(var filter : overview.filters())
+@if(!filter.choices().isEmpty())
+<select id="${filter.name()}" class="keyed" aria-label="Filter by ${filter.name()}">
+<option value="">All ${filter.name()}s</option>
+@for(var choice : filter.choices())
+<option value="${choice.key()}">${choice.label()} (${choice.count()})</option>
+@endfor
+</select>
+@endif
+@endfor
 <select id="error" aria-label="Error">
 <option value="">Any outcome</option>
 <option value="any">Any error (${page.wrong()})</option>
-<option value="none">No answer (${page.unanswered()})</option>
+<option value="none">No response (${page.unanswered()})</option>
+@if(overview.undecoded() > 0)
+<option value="undecoded">Not fully decoded (${overview.undecoded()})</option>
+@endif
 @for(var error : page.errors())
 <option>${error.name()}</option>
 @endfor
 </select>
-<input type="search" id="words" aria-label="Words in the list" placeholder="Words in the list" autocomplete="off" spellcheck="false" aria-keyshortcuts="/">
+<input type="search" id="words" aria-label="Search the list" placeholder="Search the list" autocomplete="off" spellcheck="false" aria-keyshortcuts="/">
 <p id="left" role="status"></p>
 </form>
-<p class="heads" aria-hidden="true"><span>#</span><span>Time</span><span>Clock</span><span>Client</span><span>API</span><span>Bytes</span><span>Latency</span><span>Errors</span></p>
+<p class="heads" aria-hidden="true"><span>#</span><span>Time</span><span>Clock</span><span>Client</span><span>Broker</span><span>API</span><span>Bytes</span><span>Latency</span><span>Topics, groups, errors</span></p>
 <div class="exchanges" id="exchanges">
 <%-- Spaces are inside of the columns, where they cost no nodes of their own. --%>
 @for(var rows : page.groups())
 <ol>
 @for(var row : rows)
-<li id="${row.number()}" class="row ${row.styles()}" data-frames="${row.frames()}"><a href="#${row.number()}" tabindex="-1"><span class="at">${row.number()} </span><span class="after">${row.since()} </span><span class="clock">${row.clock()} </span><span class="client"><span class="lane k${row.connection() % 8}">${row.connection()}</span> ${row.client()} @if(!row.clientId().isEmpty())<i>${row.clientId()} </i>@endif</span><span class="api"><b>${row.api()}</b> ${row.version()} @if(row.inFlight() > 1)<small>${row.inFlight()} in flight</small> @endif</span><span class="sizes">${row.sizes()} </span><span class="latency l${row.latencyLevel()}">${row.latency()}</span>@if(row.hasRemark())<span class="errors"> @for(var error : row.errors())<b>${error}</b> @endfor${row.outcome().text()}</span>@endif</a></li>
+!{var labels = overview.of(row);}<li id="${row.number()}" class="row ${row.styles()}${labels.isUndecoded() ? " undecoded" : ""}" data-frames="${row.frames()}" data-keys="${labels.keys()}"><a href="#${row.number()}" tabindex="-1"><span class="at">${row.number()} </span><span class="after">${row.since()} </span><span class="clock">${row.clock()} </span><span class="client"><span class="lane k${row.connection() % 8}">${row.connection()}</span> ${row.client()} @if(!row.clientId().isEmpty())<i>${row.clientId()} </i>@endif</span><span class="broker">${labels.broker()} </span><span class="api"><b>${row.api()}</b> ${row.version()} @if(row.inFlight() > 1)<small>${row.inFlight()} in flight</small> @endif</span><span class="sizes">${row.sizes()} </span><span class="latency l${row.latencyLevel()}">${row.latency()}</span><span class="notes"> @if(!labels.names().isEmpty())<span class="names">${labels.names()} </span>@endif@if(row.hasRemark())<span class="errors">@for(var error : row.errors())<b>${error}</b> @endfor${row.outcome().text()} </span>@endif@if(!labels.remarks().isEmpty())<span class="remarks">[${labels.remarks()}]</span>@endif</span></a></li>
 @endfor
 </ol>
 @endfor
 </div>
-<noscript><p>With scripts, a click on a line explains its request and response byte by byte.</p></noscript>
-<p class="quiet">Passwords, tokens and secret options are left out. ${page.hasValues() ? "What records say is in this folder." : "What records say is left out, too; their keys are there."}</p>
+<noscript><p>With JavaScript, clicking a row explains its request and response byte by byte.</p></noscript>
+<p class="quiet">Passwords, tokens and secret configs are redacted. ${page.hasValues() ? "This directory contains record values." : "Record values are redacted too; record keys are not."}</p>
 `)}

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explain.ByteGrid;
 import dev.wirecord.explain.Failure;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.command.option.BytesOptions;
 import dev.wirecord.explorer.command.option.ConversationOptions;
+import dev.wirecord.explorer.command.option.FilterOptions;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.LongMessages;
 import dev.wirecord.explorer.command.option.MessageOptions;
@@ -17,10 +17,10 @@ import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.option.RecordOptions;
 import dev.wirecord.explorer.command.option.StorageOptions;
 import dev.wirecord.explorer.command.option.TimelineOptions;
+import dev.wirecord.explorer.command.option.TrafficInput;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
 import dev.wirecord.explorer.command.terminal.TreePrinter;
-import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.facts.NamedNumbers;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.Recognition;
@@ -28,8 +28,8 @@ import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.TreeJson;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.timeline.TimelinePages;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +37,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi.Style;
@@ -50,19 +49,15 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord explain}: what bytes mean. */
 @Command(
         name = "explain",
-        header = "Shows what bytes mean.",
+        header = "Decodes message bytes, captures, recordings and a broker's files.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = {
-            "Shows every part of a message with its offset, size, type, value and meaning.",
-            "The bytes may be given in any form: as they are, in hex, as a dump by xxd, od, tcpdump or Wireshark, as a literal"
-                    + " of a programming language, or as a line of a log. The first line says what they were taken for.",
-            "Without options they are read as requests, and as responses where a request or the bytes say of which API."
-                    + " Damaged input is explained up to the error.",
-            "Of a capture by tcpdump or Wireshark, and of a recording by \"wirecord proxy\", it lists each request"
-                    + " with its answer on a line, or writes a web page of them.",
-            "Of a file that a broker keeps, such as a log segment or an index, it lists what it holds; of a folder, it"
-                    + " lists all of them."
+            "Shows every field of a message with its offset, size, type, value and meaning.",
+            "The input can be raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or a log line. The first line of output says how it was interpreted.",
+            "Without options, frames are read as requests, or as responses if their API can be determined. Malformed input is explained up to the error.",
+            "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with its response, summarizes the traffic, or writes a web page. Several capture files are read as one.",
+            "For a broker's file, such as a log segment or an index, or for a log directory, it lists the contents. There, --topic names the topic of a segment outside its directory."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -76,14 +71,16 @@ import picocli.CommandLine.Spec;
             "  wirecord explain --json -f request.bin | jq '.messages[0].tree'",
             "  wirecord explain -f capture.pcap",
             "  wirecord explain --only Produce --trees -f capture.pcap",
+            "  wirecord explain --summary capture.pcap*",
+            "  wirecord explain --group billing -f capture.pcap",
             "  wirecord explain --site pages -f capture.pcap",
             "  wirecord explain -cp shop.jar --value orders=Order -f orders-0",
             "  wirecord explain --from 4000 -f /var/lib/kafka/data/__consumer_offsets-12"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The bytes are valid.",
-            "1:The bytes are wrong, and explained up to the error, or fit several messages.",
+            "0:The bytes are valid, or the capture or recording was read.",
+            "1:The input is malformed or ambiguous, or has no Kafka requests.",
             ExitCodes.USAGE_HELP
         })
 public final class ExplainCommand implements Callable<Integer> {
@@ -113,12 +110,19 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--all",
             description =
-                    "Show long messages whole. Of those above 4 KiB only the beginning, the end and what is wrong in"
-                            + " between are shown otherwise. With --json they always are whole.")
+                    "Show long messages completely. By default, only the start, the end and the errors of a message above 4 KiB are shown; --json always has all of it.")
     private boolean all;
 
     @Mixin
     private ConversationOptions conversation;
+
+    @Mixin
+    private FilterOptions filters;
+
+    @Option(
+            names = "--summary",
+            description = "Summarize a capture or recording: clients and their removed API versions, latency percentiles, and rebalances.")
+    private boolean summary;
 
     @Mixin
     private StorageOptions storage;
@@ -141,28 +145,32 @@ public final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (records != null && records < 0) {
-            throw new ParameterException(spec.commandLine(), "--records takes a number from 0 on, and not " + records);
+            throw new ParameterException(spec.commandLine(), "--records must not be negative, but was " + records);
         }
         CodecRegistry registry = CodecRegistry.load();
         TopicMessages topics = decoding.resolve(registry);
         int exitCode = explain(registry, topics);
-        decoding.warnAboutUnseen(topics);
+        if (!summary && !output.isClosed()) {
+            decoding.warnAboutUnseen(topics);
+        }
         return exitCode;
     }
 
     private int explain(CodecRegistry registry, TopicMessages topics) throws IOException {
-        if (pages.areWanted(decoding.decodesValues())) {
-            return pages.write(input.conversation(), registry, topics, conversation.wanted(registry, topics));
-        }
+        boolean writesPage = pages.isRequested(decoding.decodesValues());
         Optional<Path> stored = input.stored();
         if (stored.isPresent()) {
+            ExplainMode.STORED.checkOptions(spec.commandLine());
             return storage.explain(
-                    stored.get(), registry, topics, output, numbers(), conversation.hasTrees(), all, mostRecords());
+                    stored.get(), filters.topics(), registry, topics, output, numbers(), conversation.hasTrees(), all, mostRecords());
         }
-        Optional<InputStream> said = input.conversation();
-        if (said.isPresent()) {
-            return list(said.get(), registry, topics);
+        Optional<TrafficInput> traffic = input.traffic();
+        if (traffic.isPresent()) {
+            ExplainMode mode = writesPage ? ExplainMode.PAGE : summary ? ExplainMode.SUMMARY : ExplainMode.LISTING;
+            mode.checkOptions(spec.commandLine());
+            return explainTraffic(traffic.get(), mode, registry, topics);
         }
+        ExplainMode.BYTES.checkOptions(spec.commandLine());
         LongMessages messages = all || output.isJson()
                 ? LongMessages.whole(registry, topics)
                 : LongMessages.abridged(registry, topics, Math.max(FEW, mostRecords()));
@@ -188,21 +196,18 @@ public final class ExplainCommand implements Callable<Integer> {
         return found.stream().allMatch(ExplainCommand::isSoundThroughout) ? ExitCodes.SOUND : ExitCodes.WRONG;
     }
 
-    private int list(InputStream said, CodecRegistry registry, TopicMessages topics) throws IOException {
-        Consumer<Exchange> printer = conversation.printer(registry, topics, output, numbers());
-        PrintWriter err = spec.commandLine().getErr();
-        try (SavedConversation saved = SavedConversation.open(said, registry)) {
-            Optional<Exchange> next = saved.next();
-            boolean isEmpty = next.isEmpty();
-            for (; next.isPresent(); next = saved.next()) {
-                printer.accept(next.get());
+    private int explainTraffic(TrafficInput traffic, ExplainMode mode, CodecRegistry registry, TopicMessages topics)
+            throws IOException {
+        TrafficExplainer explainer = new TrafficExplainer(
+                traffic, registry, conversation.selector(registry, topics, filters), spec.commandLine().getErr());
+        if (mode == ExplainMode.PAGE) {
+            try (TimelinePages page = pages.open(registry, topics)) {
+                return explainer.writePage(page, pages.index(), spec.commandLine().getOut());
             }
-            saved.losses().forEach(err::println);
-            if (isEmpty && !saved.isCorrupt() && !saved.isTruncated()) {
-                err.println("Nobody speaks Kafka's protocol in it.");
-            }
-            return isEmpty || saved.isCorrupt() ? ExitCodes.WRONG : ExitCodes.SOUND;
         }
+        return mode == ExplainMode.SUMMARY
+                ? explainer.summarize(output)
+                : explainer.list(conversation.printer(registry, topics, output, numbers()));
     }
 
     private NumbersForm numbers() {

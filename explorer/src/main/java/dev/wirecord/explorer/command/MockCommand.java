@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.command.option.ConversationOptions;
+import dev.wirecord.explorer.command.option.FilterOptions;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
@@ -87,9 +88,7 @@ public final class MockCommand implements Callable<Integer> {
         if (!logsRequests && shown.isGiven()) {
             throw refuse("--only and --trees need --log-requests");
         }
-        Consumer<Exchange> printer = logsRequests
-                ? shown.printer(CodecRegistry.load(), TopicMessages.none(), output, NumbersForm.NUMBER)
-                : exchange -> {};
+        Consumer<Exchange> printer = logsRequests ? printer() : exchange -> {};
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         LogLines.install(err);
@@ -115,6 +114,12 @@ public final class MockCommand implements Callable<Integer> {
                 return ExitCodes.SOUND;
             }
         }
+    }
+
+    private Consumer<Exchange> printer() {
+        CodecRegistry registry = CodecRegistry.load();
+        return shown.printer(registry, TopicMessages.none(), output, NumbersForm.NUMBER)
+                .live(shown.selector(registry, TopicMessages.none(), new FilterOptions()));
     }
 
     private void printReady(PrintWriter out, String address, int batches) {

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.command.option.ConversationOptions;
+import dev.wirecord.explorer.command.option.FilterOptions;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.NamesOption;
 import dev.wirecord.explorer.command.option.OutputOptions;
@@ -9,8 +10,8 @@ import dev.wirecord.explorer.command.option.RecordOptions;
 import dev.wirecord.explorer.command.option.TlsOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.LogLines;
+import dev.wirecord.explorer.conversation.ExchangeSelector;
 import dev.wirecord.explorer.send.ObservedCluster;
-import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
@@ -82,6 +83,9 @@ public final class ProxyCommand implements Callable<Integer> {
     private ConversationOptions shown;
 
     @Mixin
+    private FilterOptions filters;
+
+    @Mixin
     private NamesOption names;
 
     @Mixin
@@ -100,16 +104,17 @@ public final class ProxyCommand implements Callable<Integer> {
         }
         CodecRegistry registry = CodecRegistry.load();
         TopicMessages topics = decoding.resolve(registry);
-        var printer = shown.printer(registry, topics, output, names.form());
+        ExchangeSelector selector = shown.selector(registry, topics, filters);
+        var printer = shown.printer(registry, topics, output, names.form()).live(selector);
         LogLines.install(spec.commandLine().getErr());
         // The proxy closes first, which passes its in-flight requests to the recording and the printer.
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 LivePrinter live = new LivePrinter(printer, spec.commandLine().getOut(), shutdown);
                 ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
-            if (!topics.isEmpty()) {
+            if (!topics.isEmpty() || !filters.topics().isEmpty()) {
                 // Listeners run after the client has the response, when it may already use the id on another
                 // connection.
-                cluster.observeMetadata(new FrameRecords(registry, topics)::link);
+                cluster.observeMetadata(selector::learn);
             }
             if (recording != null) {
                 cluster.record(recording);

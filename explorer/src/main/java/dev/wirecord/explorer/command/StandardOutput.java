@@ -14,8 +14,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Standard output that knows whether all of it was written, which print streams and writers keep to themselves. A pipe whose
- * reader has gone is no failure: it has read what it wanted, as {@code head} does.
+ * Standard output that records write errors, which print streams and writers swallow. A broken pipe is not an error: its reader,
+ * such as {@code head}, has all that it wants.
  */
 public final class StandardOutput extends OutputStream {
 
@@ -25,19 +25,19 @@ public final class StandardOutput extends OutputStream {
 
     private StandardOutput() {}
 
-    /** Puts it in the place of {@code System.out}. */
+    /** Replaces {@code System.out}. */
     public static StandardOutput install() {
         StandardOutput output = new StandardOutput();
         System.setOut(new PrintStream(output, false, StandardCharsets.UTF_8));
         return output;
     }
 
-    /** Whether the reader of the pipe has gone, so that long listings can end. */
+    /** Returns whether a write has hit a broken pipe, so that long listings can stop. */
     public static boolean isAbandoned() {
         return abandoned;
     }
 
-    /** A writer of UTF-8, since JSON is that whatever the locale. */
+    /** Returns a UTF-8 writer, because JSON is UTF-8 in every locale. */
     public PrintWriter writer() {
         return new PrintWriter(this, true, StandardCharsets.UTF_8);
     }
@@ -67,10 +67,10 @@ public final class StandardOutput extends OutputStream {
     }
 
     /**
-     * The exit code of a command that has written all it had to.
+     * Returns the exit code of a finished command, taking write errors into account.
      *
      * @param code the command's own code
-     * @param err where to say that standard output failed
+     * @param err receives the message about a write error
      */
     public int exitCode(int code, PrintWriter err) {
         if (failure == null) {
@@ -81,7 +81,7 @@ public final class StandardOutput extends OutputStream {
         return code == ExitCodes.SOUND ? ExitCodes.WRONG : code;
     }
 
-    /** Systems say it in the user's language, so a pipe of our own shows the words. */
+    /** Detects a broken pipe. The message is localized, so it is compared with that of a pipe broken on purpose. */
     private static boolean isAbandoned(IOException error) {
         String message = String.valueOf(error.getMessage());
         if (message.toLowerCase(Locale.ROOT).contains("pipe")) {

@@ -5,6 +5,9 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explorer.input.ForeignBytes;
+import dev.wirecord.explorer.inspect.ConnectionEvent;
+import dev.wirecord.explorer.inspect.ExchangeOutcome;
+import dev.wirecord.net.capture.CaptureEvent;
 import dev.wirecord.net.capture.CaptureReader;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -16,48 +19,76 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What clients and brokers have said, from a recording or from a capture of network packets. */
+/** Reads the traffic in a recording or a packet capture. */
 public abstract class SavedConversation implements Closeable {
 
-    /** How many bytes tell what a file is. */
+    /** The number of bytes that identify the file format. */
     public static final int BEGINNING = 16;
+
+    /**
+     * An exchange and how it ended.
+     *
+     * @param exchange the request and its response, if any
+     * @param outcome how it ended
+     */
+    public record Entry(Exchange exchange, ExchangeOutcome outcome) {}
 
     private @Nullable MalformedMessageException corruption;
 
     SavedConversation() {}
 
-    /** What a file holds, or a pipe that has a name, such as {@code <(cat FILE)} in a shell. */
+    /** Opens a file or a named pipe, such as {@code <(cat FILE)} in a shell. */
     public static InputStream contentOf(Path file) throws IOException {
         boolean isPipe = Files.exists(file) && !Files.isRegularFile(file);
-        // The other stream asks for its position, which a pipe has none of.
+        // Files.newInputStream queries the position, which fails on a pipe.
         return new BufferedInputStream(isPipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file));
     }
 
-    /** Whether a file is one, by its first bytes. */
+    /** Returns whether the first bytes of a file are those of a recording or a capture. */
     public static boolean isOne(byte[] beginning) {
         return RecordingReader.isRecording(beginning) || ForeignBytes.isCapture(beginning);
     }
 
-    /**
-     * Begins to read a file, which is closed with the conversation.
-     *
-     * @throws MalformedMessageException when it is none, or of a later format
-     */
-    public static SavedConversation open(InputStream file, CodecRegistry registry) throws IOException {
+    /** Returns the first {@link #BEGINNING} bytes of a stream that supports marks, without consuming them. */
+    public static byte[] peek(InputStream file) throws IOException {
         file.mark(BEGINNING);
         byte[] beginning = file.readNBytes(BEGINNING);
         file.reset();
-        return RecordingReader.isRecording(beginning)
+        return beginning;
+    }
+
+    /**
+     * Starts reading a file, which {@link #close} closes.
+     *
+     * @throws MalformedMessageException if it is neither a recording nor a capture, or has a newer format
+     */
+    public static SavedConversation open(InputStream file, CodecRegistry registry) throws IOException {
+        return RecordingReader.isRecording(peek(file))
                 ? new Recorded(new RecordingReader(file))
                 : new Captured(new CaptureReader(file, registry));
     }
 
-    /** Reads the next exchange; returns empty at the end of the file and at damage, which {@link #losses} then describes. */
+    /** Starts reading rotated capture files as one capture, in the order of their first packets. */
+    public static SavedConversation open(List<Path> captures, CodecRegistry registry) throws IOException {
+        return new Captured(CaptureReader.open(captures, registry));
+    }
+
+    /** Reads the next exchange; returns empty at the end of the file and at corrupt bytes, which {@link #losses} then describes. */
     public final Optional<Exchange> next() throws IOException {
+        return next(event -> true).map(Entry::exchange);
+    }
+
+    /**
+     * Reads the next exchange with its outcome.
+     *
+     * @param listener receives the connection events before that exchange, and returns false to stop reading
+     */
+    public final Optional<Entry> next(Predicate<ConnectionEvent> listener) throws IOException {
         try {
-            return isCorrupt() ? Optional.empty() : read();
+            return isCorrupt() ? Optional.empty() : read(listener);
         } catch (MalformedMessageException e) {
             corruption = e;
             return Optional.empty();
@@ -78,19 +109,17 @@ public abstract class SavedConversation implements Closeable {
     public final List<String> losses() {
         List<String> warnings = new ArrayList<>();
         if (corruption != null) {
-            warnings.add("The file is damaged, and was read up to there: " + describe(corruption) + ".");
+            warnings.add("The file is corrupt, and was read up to the error: " + describe(corruption) + ".");
         }
-        warnings.addAll(gaps());
+        warnings.addAll(warnings());
         return warnings;
     }
 
-    abstract Optional<Exchange> read() throws IOException;
+    abstract Optional<Entry> read(Predicate<ConnectionEvent> listener) throws IOException;
 
-    abstract List<String> gaps();
+    abstract List<String> warnings();
 
-    String describe(MalformedMessageException error) {
-        return String.valueOf(error.getMessage());
-    }
+    abstract String describe(MalformedMessageException error);
 
     private static final class Recorded extends SavedConversation {
 
@@ -101,8 +130,8 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        Optional<Exchange> read() throws IOException {
-            return recording.next();
+        Optional<Entry> read(Predicate<ConnectionEvent> listener) throws IOException {
+            return recording.next().map(exchange -> new Entry(exchange, ExchangeOutcome.of(exchange)));
         }
 
         @Override
@@ -111,7 +140,7 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        List<String> gaps() {
+        List<String> warnings() {
             return isTruncated()
                     ? List.of("The recording is truncated: reading stopped at byte " + recording.position()
                             + bytesLeft() + ".")
@@ -143,23 +172,42 @@ public abstract class SavedConversation implements Closeable {
         }
 
         @Override
-        Optional<Exchange> read() throws IOException {
-            return capture.next();
+        Optional<Entry> read(Predicate<ConnectionEvent> listener) throws IOException {
+            for (Optional<CaptureEvent> next = capture.nextEvent(); next.isPresent(); next = capture.nextEvent()) {
+                CaptureEvent event = next.get();
+                Exchange exchange = event.exchange().orElse(null);
+                if (exchange != null) {
+                    return Optional.of(new Entry(exchange, outcome(event.kind(), exchange)));
+                }
+                if (!listener.test(new ConnectionEvent(
+                        event.kind().name(), event.time(), event.client(), event.broker(), event.detail()))) {
+                    break;
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static ExchangeOutcome outcome(CaptureEvent.Kind kind, Exchange exchange) {
+            return switch (kind) {
+                case RESPONSE_MISSING -> ExchangeOutcome.RESPONSE_MISSING;
+                case RESET_BY_BROKER -> ExchangeOutcome.RESET_BY_BROKER;
+                case RESET_BY_CLIENT -> ExchangeOutcome.RESET_BY_CLIENT;
+                case CLOSED_BY_BROKER -> ExchangeOutcome.CLOSED_BY_BROKER;
+                case CLOSED_BY_CLIENT -> ExchangeOutcome.CLOSED_BY_CLIENT;
+                case END_OF_CAPTURE -> ExchangeOutcome.END_OF_CAPTURE;
+                case REQUESTS_ONLY -> ExchangeOutcome.REQUESTS_ONLY;
+                default -> ExchangeOutcome.of(exchange);
+            };
         }
 
         @Override
-        List<String> gaps() {
-            List<String> losses = new ArrayList<>();
-            int encrypted = capture.losses().encryptedConnections();
-            long missing = capture.losses().missingBytes();
-            if (encrypted > 0) {
-                losses.add((encrypted == 1 ? "1 connection speaks" : encrypted + " connections speak")
-                        + " TLS and cannot be read.");
-            }
-            if (missing > 0) {
-                losses.add(missing + " bytes of messages are missing, because packets were lost or cut.");
-            }
-            return losses;
+        List<String> warnings() {
+            return capture.losses().warnings();
+        }
+
+        @Override
+        String describe(MalformedMessageException error) {
+            return String.valueOf(error.getMessage());
         }
 
         @Override

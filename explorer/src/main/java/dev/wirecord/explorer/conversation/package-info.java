@@ -1,4 +1,4 @@
-/** Shows what clients and brokers say to each other, wherever it was heard. */
+/** Reads captures and recordings, and formats their exchanges as lines or JSON. */
 @NullMarked
 package dev.wirecord.explorer.conversation;
 

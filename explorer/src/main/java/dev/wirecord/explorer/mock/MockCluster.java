@@ -101,7 +101,7 @@ public final class MockCluster implements AutoCloseable {
         int count = 0;
         try (SavedConversation conversation =
                 SavedConversation.open(SavedConversation.contentOf(file), CodecRegistry.load())) {
-            for (var place : HeardRecords.in(conversation).entrySet()) {
+            for (var place : CapturedRecords.in(conversation, warnings).entrySet()) {
                 MockTopic topic = kafka.topic(place.getKey().topic());
                 for (var batch : place.getValue().values()) {
                     topic.add(place.getKey().partition(), Records.of(batch.buffer()));

@@ -9,6 +9,8 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.inspect.ApiDecoder;
+import dev.wirecord.explorer.inspect.ApiDecoders;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.frame.Frames;
@@ -31,11 +33,13 @@ public final class FrameRecords {
     private final TopicMessages topics;
     private final Explainer explainer;
     private final Frames frames;
+    private final ApiDecoders decoders;
 
     /** Creates a listing of the given topics. Without topics, it decodes nothing. */
     public FrameRecords(CodecRegistry registry, TopicMessages topics) {
         this.registry = registry;
         this.topics = topics;
+        this.decoders = new ApiDecoders(registry);
         this.explainer = topics.applyTo(new Explainer(registry));
         this.frames = new Frames(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT);
     }
@@ -43,7 +47,6 @@ public final class FrameRecords {
     /** Learns topic ids from a Metadata exchange, and ignores other APIs. */
     public void learnTopicIds(Exchange exchange) {
         if (exchange.id().apiKey() == ApiKeys.METADATA) {
-
             decode(() -> response(exchange, exchange.answer())).ifPresent(this::link);
         }
     }
@@ -68,7 +71,7 @@ public final class FrameRecords {
 
     /** Passes a heading for each partition and a line for each record to {@code out}. */
     public void lines(Exchange exchange, Redactor redactor, Consumer<String> out) {
-        for (PartitionRecords partition : requested(message(exchange, redactor))) {
+        for (PartitionRecords partition : requested(partitions(exchange, redactor))) {
             out.accept(VisibleText.of(topics.nameOf(partition.topic())) + "-" + partition.partition() + ":");
             RecordLines lines = new RecordLines(registry, explainer, partition.topic(), false);
             partition.forEach(record -> out.accept(lines.of(record)), error -> out.accept(VisibleText.of(error)));
@@ -77,12 +80,12 @@ public final class FrameRecords {
 
     /** Adds the array {@code decodedRecords} to the JSON of an exchange, if any topic was requested. */
     public void addTo(ObjectNode json, Exchange exchange, Redactor redactor, NumbersForm numbers) {
-        addRecords(json, requested(message(exchange, redactor)), numbers);
+        addRecords(json, requested(partitions(exchange, redactor)), numbers);
     }
 
     /** Adds the array {@code decodedRecords} to the JSON of a message, if any topic was requested. */
     public void addTo(ObjectNode json, MessageTree tree, NumbersForm numbers) {
-        addRecords(json, requested(message(tree)), numbers);
+        addRecords(json, requested(partitions(message(tree))), numbers);
     }
 
     private void addRecords(ObjectNode json, List<PartitionRecords> partitions, NumbersForm numbers) {
@@ -101,10 +104,33 @@ public final class FrameRecords {
         }
     }
 
-    private List<PartitionRecords> requested(Optional<Object> message) {
-        return message.map(PartitionRecords::in).orElse(List.of()).stream()
+    private List<PartitionRecords> requested(List<PartitionRecords> partitions) {
+        return partitions.stream()
                 .filter(partition -> topics.markSeen(partition.topic()))
                 .toList();
+    }
+
+    private static List<PartitionRecords> partitions(Optional<Object> message) {
+        return message.map(PartitionRecords::in).orElse(List.of());
+    }
+
+    private List<PartitionRecords> partitions(Exchange exchange, Redactor redactor) {
+        if (topics.isEmpty()) {
+            return List.of();
+        }
+        ApiDecoder decoder = decoders.of(exchange);
+        if (!decoder.isOlder()) {
+            return partitions(message(exchange, redactor));
+        }
+        return switch (exchange.id().apiKey()) {
+            case ApiKeys.PRODUCE ->
+                PartitionRecords.in(decoder.request(redactor.request(exchange)), "TopicData", "Name", "PartitionData");
+            case ApiKeys.FETCH ->
+                redactor.answer(exchange)
+                        .map(frame -> PartitionRecords.in(decoder.response(frame), "Responses", "Topic", "Partitions"))
+                        .orElse(List.of());
+            default -> List.of();
+        };
     }
 
     private Optional<Object> message(Exchange exchange, Redactor redactor) {

@@ -25,6 +25,9 @@ final class IndexListing {
         long count = 0;
         try (IndexReader<?> entries = Index.entries(index, kind)) {
             for (Optional<? extends IndexEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
+                if (!report.isRead()) {
+                    return;
+                }
                 ends.add(next.get());
                 count++;
             }

@@ -1,6 +1,8 @@
 package dev.wirecord.explorer.storage;
 
 import dev.wirecord.error.CorruptBatchException;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ShareFetchResponse;
@@ -41,6 +43,17 @@ record PartitionRecords(String topic, int partition, Records records) {
             for (var topic : fetch.responses()) {
                 topic.partitions()
                         .forEach(data -> add(found, "", topic.topicId(), data.partitionIndex(), data.records()));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the non-empty partitions of a version that Kafka 4 removed, which has no record class. */
+    static List<PartitionRecords> in(FieldValues message, String topics, String topicName, String partitions) {
+        List<PartitionRecords> found = new ArrayList<>();
+        for (FieldValues topic : Fields.structs(message, topics)) {
+            for (FieldValues data : Fields.structs(topic, partitions)) {
+                add(found, Fields.string(topic, topicName), new UUID(0, 0), Fields.partition(data), Fields.records(data));
             }
         }
         return found;

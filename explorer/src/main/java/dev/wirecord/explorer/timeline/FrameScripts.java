@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes frames into scripts of about a megabyte, so that a page loads only those that somebody opens. Pages that are opened as
- * files can load scripts, and nothing else.
+ * Writes frames into scripts of about a megabyte, so that a page loads only those that the user opens. A page on a file: URL
+ * can load scripts, but cannot fetch data.
  */
 final class FrameScripts implements Closeable {
 
@@ -31,7 +31,7 @@ final class FrameScripts implements Closeable {
     private long bytesInScript;
     private long bytes;
 
-    /** @param site the folder of the page that shows them */
+    /** @param site the page's directory */
     FrameScripts(Path site, Limits limits) {
         this.folder = site.resolve(FOLDER);
         this.limits = limits;
@@ -41,16 +41,16 @@ final class FrameScripts implements Closeable {
      * Writes the frames of an exchange.
      *
      * @param records the decoded records as text; may be empty
-     * @return where they are: the number of the script, and the place in it
+     * @return their location: the number of the script and the index in it
      */
     String add(RequestId id, ByteBuffer request, Optional<ByteBuffer> response, String records) throws IOException {
         Writer out = script;
         if (out == null || bytesInScript >= SCRIPT_BYTES) {
             out = next();
         }
-        String answer = response.isPresent() ? text(response.get()) : "null";
+        String responseText = response.isPresent() ? text(response.get()) : "null";
         String decoded = records.isEmpty() ? "" : "," + literal(records.getBytes(StandardCharsets.UTF_8));
-        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + answer + decoded + "],\n");
+        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + responseText + decoded + "],\n");
         return scripts + "-" + exchangesInScript++;
     }
 
@@ -68,7 +68,7 @@ final class FrameScripts implements Closeable {
         return out;
     }
 
-    /** Whoever gets the folder must not get what another conversation has left there. */
+    /** Deletes the frames of an earlier run, which would otherwise be shared along with the directory. */
     private void deleteEarlier() throws IOException {
         Files.createDirectories(folder);
         try (DirectoryStream<Path> earlier = Files.newDirectoryStream(
@@ -79,7 +79,7 @@ final class FrameScripts implements Closeable {
         }
     }
 
-    /** A frame as a string of a script: base64 has no letter that could end it. */
+    /** Returns a frame as a string literal in base64, which cannot break out of the quotes. */
     private String text(ByteBuffer frame) {
         byte[] kept = new byte[frame.remaining() <= maxWholeSize() ? frame.remaining() : Limits.BEGINNING];
         frame.duplicate().get(kept);
@@ -97,7 +97,7 @@ final class FrameScripts implements Closeable {
         return '"' + Base64.getEncoder().encodeToString(kept) + '"';
     }
 
-    /** Ends the last script, before the page is written that needs them. */
+    /** Completes the last script. Call it before writing the page. */
     void finish() throws IOException {
         close();
         if (scripts == 0) {

@@ -1,17 +1,17 @@
 package dev.wirecord.explorer.timeline;
 
 /**
- * How much of a conversation goes into pages, whatever the size of its file.
+ * The limits that keep a page small, whatever the size of the input.
  *
- * @param exchanges how many are in the list from the beginning on
- * @param troubles how many of those behind that are in it because something went wrong
- * @param wholeFrame the size of the longest frame that is kept whole
- * @param allFrames the bytes of frames after which only short ones are kept whole
+ * @param exchanges the number of exchanges that are listed from the start
+ * @param failures the number of later exchanges that are listed because of an error or a missing response
+ * @param wholeFrame the size of the largest frame that is stored completely
+ * @param allFrames the total frame bytes after which only small frames are stored completely
  */
-record Limits(int exchanges, int troubles, int wholeFrame, long allFrames) {
+record Limits(int exchanges, int failures, int wholeFrame, long allFrames) {
 
     static final Limits DEFAULT = new Limits(20_000, 5_000, 1 << 18, 48L << 20);
 
-    /** What is kept of longer frames: the header, and the fields that stand before records. */
+    /** The prefix that is stored of a larger frame. It covers the header and the fields before the records. */
     static final int BEGINNING = 1 << 10;
 }

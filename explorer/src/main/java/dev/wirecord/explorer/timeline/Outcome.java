@@ -2,16 +2,16 @@ package dev.wirecord.explorer.timeline;
 
 import dev.wirecord.conversation.Exchange;
 
-/** What became of a request. */
+/** How a row shows the end of an exchange. */
 public enum Outcome {
-    /** Its answer is there. */
+    /** The response is present. */
     ANSWERED("answered", ""),
-    /** It was answered, and the recording has only how long it took. */
-    UNKEPT("unkept", "answer not recorded"),
-    /** It waited for an answer that never came, or came after the end. */
-    UNANSWERED("unanswered", "no answer"),
-    /** It wanted none. */
-    UNASKED("unasked", "wants no answer (acks=0)");
+    /** The recording has only the latency of the response. */
+    UNKEPT("unkept", "response not recorded"),
+    /** The request expects a response, and the input has none. */
+    UNANSWERED("unanswered", "no response"),
+    /** The request expects no response. */
+    UNASKED("unasked", "no response expected (acks=0)");
 
     private final String style;
     private final String text;
@@ -31,12 +31,12 @@ public enum Outcome {
         return exchange.expectsResponse() ? UNANSWERED : UNASKED;
     }
 
-    /** The class of its row. */
+    /** Returns the CSS class of the row. */
     public String style() {
         return style;
     }
 
-    /** What the row says of it; nothing of an answer. */
+    /** Returns the row's remark; an empty string if the response is present. */
     public String text() {
         return text;
     }

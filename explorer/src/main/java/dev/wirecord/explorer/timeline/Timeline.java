@@ -14,20 +14,20 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The page of a conversation.
+ * The list and the chart of a page.
  *
- * @param began when the first request came
- * @param length the time from the first request to the last
- * @param notes what is not in the list, and what the file did not tell, a sentence each
+ * @param began the time of the first request
+ * @param length the time from the first listed request to the last
+ * @param notes sentences about what the file or the page lacks
  * @param rows the exchanges in the order of their requests
- * @param connections those of the rows, by number
- * @param bars what happened when
+ * @param connections the connections of the rows, by number
+ * @param bars the chart of requests over time
  * @param apis the APIs of the rows
- * @param clients what clients call themselves, in quotes
+ * @param clients the quoted client ids
  * @param errors the errors of the rows, the most frequent first
- * @param wrong how many rows have errors
- * @param unanswered how many requests waited in vain
- * @param hasValues whether the frames have what records say
+ * @param wrong the number of rows with errors
+ * @param unanswered the number of rows without a response
+ * @param hasValues whether the frames include record values
  */
 public record Timeline(
         String began,
@@ -43,17 +43,15 @@ public record Timeline(
         int unanswered,
         boolean hasValues) {
 
-    /** Browsers lay out only those groups of rows that are in view; so many rows one by one would take them longer. */
+    /** Browsers lay out only the groups of rows that are in view, which is faster than deciding for each row. */
     private static final int GROUP = 100;
 
-    /** @param said one exchange or more, in any order */
-    static Timeline of(List<Said> said, List<String> notes, boolean hasValues, ZoneId zone) {
-        List<Said> ordered =
-                said.stream().sorted(Comparator.comparing(Said::time)).toList();
+    /** @param ordered at least one exchange, in the order of the requests */
+    static Timeline of(List<TimelineEntry> ordered, List<String> notes, boolean hasValues, ZoneId zone) {
         Times times = new Times(ordered.get(0).time(), zone);
         Map<String, TimelineConnection> connections = new LinkedHashMap<>();
         List<TimelineRow> rows = new ArrayList<>(ordered.size());
-        for (Said each : ordered) {
+        for (TimelineEntry each : ordered) {
             TimelineConnection connection = connections.computeIfAbsent(
                     each.facts().client(), client -> new TimelineConnection(connections.size() + 1, client));
             int inFlight = connection.add(each);
@@ -73,26 +71,26 @@ public record Timeline(
                 choices(rows, TimelineRow::errors).stream()
                         .sorted(Comparator.comparingInt(TimelineChoice::count).reversed())
                         .toList(),
-                (int) ordered.stream().filter(Said::hasErrors).count(),
+                (int) ordered.stream().filter(TimelineEntry::hasErrors).count(),
                 (int) ordered.stream()
                         .filter(each -> each.outcome() == Outcome.UNANSWERED)
                         .count(),
                 hasValues);
     }
 
-    /** The rows in groups. */
+    /** Returns the rows in groups for lazy layout. */
     public List<List<TimelineRow>> groups() {
         return IntStream.iterate(0, from -> from < rows.size(), from -> from + GROUP)
                 .mapToObj(from -> rows.subList(from, Math.min(rows.size(), from + GROUP)))
                 .toList();
     }
 
-    /** A number with commas. */
+    /** Returns a number with thousands separators. */
     public String count(int number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** What rows have in common, by name. */
+    /** Counts the rows for each name. */
     private static Collection<TimelineChoice> choices(
             List<TimelineRow> rows, Function<TimelineRow, List<String>> names) {
         Map<String, TimelineChoice> choices = new TreeMap<>();

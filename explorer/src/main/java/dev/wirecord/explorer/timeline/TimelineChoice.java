@@ -1,12 +1,12 @@
 package dev.wirecord.explorer.timeline;
 
 /**
- * Something that the list can be filtered by.
+ * An option of one of the list's filters.
  *
- * @param name what the rows say
- * @param count how many rows have it
- * @param first the number of the first of them
- * @param since when that was
+ * @param name the value to match
+ * @param count the number of matching rows
+ * @param first the number of the first matching row
+ * @param since the time of that row since the first request
  */
 public record TimelineChoice(String name, int count, int first, String since) {
 

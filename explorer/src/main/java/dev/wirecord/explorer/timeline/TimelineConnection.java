@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** A connection of a client, as it is known from the requests so far. */
+/** The counts and in-flight requests of one client connection. */
 public final class TimelineConnection {
 
-    /** An answer to the request of that number, which is still to come. */
-    private record Answer(int request, Instant time) {}
+    /** The response that an in-flight request will get. */
+    private record Response(int request, Instant time) {}
 
     private final int number;
     private final String client;
     private final Set<String> clientIds = new TreeSet<>();
-    private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparing(Answer::time));
+    private final PriorityQueue<Response> responses = new PriorityQueue<>(Comparator.comparing(Response::time));
     private int exchanges;
     private int errors;
     private int unanswered;
@@ -29,51 +29,51 @@ public final class TimelineConnection {
     }
 
     /**
-     * Takes the next request, in the order of their times.
+     * Adds the next request in time order.
      *
-     * @return how many requests wait for their answer now
+     * @return the number of in-flight requests, including this one
      */
-    int add(Said said) {
+    int add(TimelineEntry entry) {
         exchanges++;
-        errors += said.hasErrors() ? 1 : 0;
-        unanswered += said.outcome() == Outcome.UNANSWERED ? 1 : 0;
-        if (!said.facts().clientId().isEmpty()) {
-            clientIds.add(said.facts().clientId());
+        errors += entry.hasErrors() ? 1 : 0;
+        unanswered += entry.outcome() == Outcome.UNANSWERED ? 1 : 0;
+        if (!entry.facts().clientId().isEmpty()) {
+            clientIds.add(entry.facts().clientId());
         }
-        while (!answers.isEmpty() && !answers.element().time().isAfter(said.time())) {
-            int request = answers.remove().request();
-            // Brokers answer in order, so an answer that is missing before this one was lost, and nobody waits for it.
-            answers.removeIf(other -> other.request() < request && other.time().equals(Said.NEVER));
+        while (!responses.isEmpty() && !responses.element().time().isAfter(entry.time())) {
+            int request = responses.remove().request();
+            // Brokers respond in order, so an earlier request without a response is no longer in flight.
+            responses.removeIf(other -> other.request() < request && other.time().equals(TimelineEntry.NEVER));
         }
-        if (said.outcome() == Outcome.UNASKED) {
-            return answers.size() + 1;
+        if (entry.outcome() == Outcome.UNASKED) {
+            return responses.size() + 1;
         }
-        answers.add(new Answer(exchanges, said.answered()));
-        return answers.size();
+        responses.add(new Response(exchanges, entry.respondedAt()));
+        return responses.size();
     }
 
-    /** The number that it has in the list. */
+    /** Returns its number in the list. */
     public int number() {
         return number;
     }
 
-    /** The address of the client, and its names in quotes. */
+    /** Returns the client's address and its quoted client ids. */
     public String text() {
         String names = clientIds.stream().map(ScalarText::of).collect(Collectors.joining(", "));
         return VisibleText.of(client) + (names.isEmpty() ? "" : " " + names);
     }
 
-    /** How many requests were sent on it. */
+    /** Returns the number of requests. */
     public int exchanges() {
         return exchanges;
     }
 
-    /** How many answers had errors. */
+    /** Returns the number of responses with errors. */
     public int errors() {
         return errors;
     }
 
-    /** How many requests waited in vain. */
+    /** Returns the number of requests without a response. */
     public int unanswered() {
         return unanswered;
     }

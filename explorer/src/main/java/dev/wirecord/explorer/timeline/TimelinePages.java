@@ -4,11 +4,22 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
 import dev.wirecord.explorer.conversation.ExchangeFacts;
+import dev.wirecord.explorer.inspect.ApiDecoder;
+import dev.wirecord.explorer.inspect.BrokerName;
+import dev.wirecord.explorer.inspect.EventLog;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.ExchangeInspector;
+import dev.wirecord.explorer.inspect.NameText;
+import dev.wirecord.explorer.inspect.Problem;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.explorer.site.Asset;
 import dev.wirecord.explorer.site.Templates;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.summary.Summarizer;
+import dev.wirecord.explorer.summary.Summary;
+import dev.wirecord.explorer.summary.SummaryTables;
+import dev.wirecord.explorer.text.VisibleText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,12 +27,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Writes the pages of a conversation into a folder, which works when it is opened as a file. Frames are written as they come, so
- * that the memory does not grow with the conversation. What is too much for a page is counted and said.
+ * Writes the page of a capture or recording into a directory, which works without a server. Frames are written as they arrive, so
+ * memory does not grow with the input. The page states what exceeded its limits.
  */
 public final class TimelinePages implements Closeable {
 
@@ -39,21 +53,25 @@ public final class TimelinePages implements Closeable {
 
     private final CodecRegistry registry;
     private final boolean withValues;
-    private final Redactor redactor;
+    private final ExchangeInspector inspector;
+    private final Summarizer summarizer;
     private final FrameRecords records;
     private final Path folder;
     private final Limits limits;
     private final FrameScripts scripts;
-    private final List<Said> said = new ArrayList<>();
-    private int troubles;
-    private long leftOut;
+    private final List<TimelineEntry> entries = new ArrayList<>();
+    private final RowFilter brokers = new RowFilter("broker");
+    private final RowFilter topics = new RowFilter("topic");
+    private final RowFilter groups = new RowFilter("group");
+    private int failures;
+    private long omitted;
 
     /**
-     * Begins to write.
+     * Creates a writer.
      *
-     * @param registry knows the APIs
-     * @param withValues whether the readers may see the values and headers of records; secrets they never see
-     * @param folder is created when there is something to write
+     * @param registry the codecs of the APIs
+     * @param withValues whether to include record values and headers; secrets are always redacted
+     * @param folder the directory, which is created with the first exchange
      */
     public TimelinePages(CodecRegistry registry, boolean withValues, Path folder) {
         this(registry, withValues, folder, Limits.DEFAULT);
@@ -72,54 +90,104 @@ public final class TimelinePages implements Closeable {
             CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics, Limits limits) {
         this.registry = registry;
         this.withValues = withValues;
-        this.redactor = withValues ? new Redactor(registry).withRecordValues() : new Redactor(registry);
+        this.inspector = new ExchangeInspector(registry);
+        this.summarizer = new Summarizer(inspector.decoders());
         this.records = new FrameRecords(registry, topics);
         this.folder = folder;
         this.limits = limits;
         this.scripts = new FrameScripts(folder, limits);
     }
 
-    /** Takes the next exchange. */
+    /** Returns the summarizer behind the top of the page; {@code add} feeds it. */
+    public Summarizer summarizer() {
+        return summarizer;
+    }
+
+    /** Adds the next exchange. */
     public void add(Exchange exchange) throws IOException {
-        Said next = new Said(ExchangeFacts.of(registry, exchange), Outcome.of(exchange), "");
-        if (said.size() >= limits.exchanges() + troubles) {
-            if (!next.isTrouble() || troubles >= limits.troubles()) {
-                leftOut++;
+        add(exchange, inspector.inspect(exchange));
+    }
+
+    /** Adds the next exchange, which has already been inspected. */
+    public void add(Exchange exchange, ExchangeDetails details) throws IOException {
+        summarizer.add(exchange, details);
+        if (entries.size() >= limits.exchanges() + failures) {
+            boolean isFailure = !details.errors().isEmpty() || details.outcome().lacksResponse();
+            if (!isFailure || failures >= limits.failures()) {
+                omitted++;
                 return;
             }
-            troubles++;
+            failures++;
         }
-        said.add(exchange.isToken() ? next : next.at(frames(exchange)));
+        entries.add(new TimelineEntry(
+                ExchangeFacts.of(details),
+                Outcome.of(exchange),
+                labels(details),
+                exchange.isToken() ? "" : frames(exchange)));
+    }
+
+    private RowLabels labels(ExchangeDetails details) {
+        StringBuilder keys = new StringBuilder();
+        BrokerName broker = details.broker();
+        brokers.add(broker.address().isEmpty() ? List.of() : List.of(broker.address()), any -> broker.text(), keys);
+        topics.add(details.topics(), NameText::of, keys);
+        groups.add(details.groups(), NameText::of, keys);
+        Stream<String> reason =
+                details.outcome().lacksResponse() ? Stream.of(details.outcome().reason()) : Stream.empty();
+        return new RowLabels(
+                broker.text(),
+                NameText.abbreviate(NameText.of(details.topics(), details.groups())),
+                Stream.concat(reason, details.problems().stream().map(Problem::message))
+                        .filter(remark -> !remark.isEmpty())
+                        .collect(Collectors.joining("; ")),
+                keys.toString().strip(),
+                !details.problems().isEmpty());
     }
 
     private String frames(Exchange exchange) throws IOException {
+        ApiDecoder decoder = inspector.decoders().of(exchange);
+        Redactor redactor = withValues ? decoder.redactor() : new Redactor(decoder.registry());
         RecordsText decoded = new RecordsText(scripts.maxWholeSize());
         records.lines(exchange, redactor, decoded::add);
         return scripts.add(exchange.id(), redactor.request(exchange), redactor.answer(exchange), decoded.toString());
     }
 
-    /** How many exchanges are in the pages. */
+    /** Returns the number of listed exchanges. */
     public int size() {
-        return said.size();
+        return entries.size();
     }
 
     /**
-     * Writes the list, when there is anything to list.
+     * Writes the page, unless there are no exchanges.
      *
-     * @param notes what the file does not tell, a sentence each
-     * @return the same, and what is not in the pages
+     * @param notes sentences about what the file lacks
+     * @return these notes, and those about what the page lacks
      */
     public List<String> finish(List<String> notes) throws IOException {
-        List<String> all = new ArrayList<>(notes);
-        if (said.isEmpty()) {
+        return finish(notes, new EventLog());
+    }
+
+    /** Writes the page as {@link #finish(List)} does, with the connection events of a capture. */
+    public List<String> finish(List<String> notes, EventLog events) throws IOException {
+        Summary summary = summarizer.finish(events, notes);
+        List<String> all = new ArrayList<>(summary.warnings());
+        if (entries.isEmpty()) {
             return all;
         }
         scripts.finish();
-        if (leftOut > 0) {
-            all.add(0, leftOut());
+        if (omitted > 0) {
+            all.add(0, omittedNote());
         }
-        Timeline page = Timeline.of(said, all, withValues, ZoneId.systemDefault());
-        write(INDEX, Templates.render("timeline", Map.of("page", page)).getBytes(StandardCharsets.UTF_8));
+        List<RowFilter> filters = List.of(brokers, topics, groups);
+        filters.forEach(filter -> filter.warning().ifPresent(all::add));
+        entries.sort(Comparator.comparing(TimelineEntry::time));
+        Timeline page = Timeline.of(entries, all.stream().map(VisibleText::of).toList(), withValues, ZoneId.systemDefault());
+        TimelineOverview overview = new TimelineOverview(
+                summary.totals(),
+                SummaryTables.of(summary),
+                filters,
+                entries.stream().map(TimelineEntry::labels).toList());
+        write(INDEX, Templates.render("timeline", Map.of("page", page, "overview", overview)).getBytes(StandardCharsets.UTF_8));
         write("assets/schemas.js", WrittenSchemas.script(registry).getBytes(StandardCharsets.UTF_8));
         for (Asset asset : ASSETS) {
             write(asset.path(), asset.bytes());
@@ -127,13 +195,13 @@ public final class TimelinePages implements Closeable {
         return all;
     }
 
-    private String leftOut() {
-        return Counts.of(leftOut + said.size(), "request") + " are too many for a page: these are the first "
+    private String omittedNote() {
+        return Counts.of(omitted + entries.size(), "request") + " are too many for a page: it lists the first "
                 + Counts.of(limits.exchanges(), "request")
-                + (troubles == 0
+                + (failures == 0
                         ? ""
-                        : ", and " + Counts.of(troubles, "later one") + " with an error or without an answer")
-                + ". With --only, the page has those of some APIs.";
+                        : ", and " + Counts.of(failures, "later one") + " with an error or without a response")
+                + ". The summary covers all. Use --only, --broker, --topic or --group to list others.";
     }
 
     private void write(String path, byte[] content) throws IOException {
@@ -142,7 +210,7 @@ public final class TimelinePages implements Closeable {
         Files.write(file, content);
     }
 
-    /** Ends the scripts when the list cannot be written. */
+    /** Closes the current frame script, also if the page was not written. */
     @Override
     public void close() throws IOException {
         scripts.close();

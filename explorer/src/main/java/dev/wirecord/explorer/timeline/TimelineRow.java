@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A line of the list.
+ * A row of the list.
  *
- * @param number its number, which is also its address
- * @param since the time since the beginning
+ * @param number its number, which is also its URL fragment
+ * @param since the time since the first request
  * @param clock the time of day
  * @param connection the number of the connection
- * @param client the address of the client
- * @param clientId what the client calls itself, in quotes; empty when it has no name
- * @param api the name of the API
- * @param version the version as in "v9"; empty for a token of SASL
- * @param inFlight how many requests of the connection wait for their answer once this one is sent, itself included
- * @param sizes the bytes of request and response
- * @param latency from the request to the response; empty without one
- * @param latencyLevel the same from 0 to 10; two more are ten times as long
- * @param errors the names of the errors that the client was told of
- * @param outcome what became of the request
- * @param frames where the frames are; empty without any
+ * @param client the client's address
+ * @param clientId the quoted client id; empty without one
+ * @param api the API name
+ * @param version the version, as in "v9"; empty for a SASL token
+ * @param inFlight the number of in-flight requests on the connection, including this one
+ * @param sizes the sizes of request and response
+ * @param latency the time from request to response; empty without a response
+ * @param latencyLevel the latency on a logarithmic scale from 0 to 10, with two levels per factor of ten
+ * @param errors the names of the errors in the response
+ * @param outcome how the exchange ended
+ * @param frames the location of the frames; empty without any
  */
 public record TimelineRow(
         int number,
@@ -48,12 +48,12 @@ public record TimelineRow(
     private static final int LEVELS_FOR_TEN_TIMES = 2;
     private static final double SHORTEST_MILLIS = 0.1;
 
-    static TimelineRow of(int number, Said said, int connection, int inFlight, Times times) {
-        ExchangeFacts facts = said.facts();
+    static TimelineRow of(int number, TimelineEntry entry, int connection, int inFlight, Times times) {
+        ExchangeFacts facts = entry.facts();
         return new TimelineRow(
                 number,
-                times.since(said.time()),
-                times.clock(said.time()),
+                times.since(entry.time()),
+                times.clock(entry.time()),
                 connection,
                 VisibleText.of(facts.client()),
                 facts.clientId().isEmpty() ? "" : ScalarText.of(facts.clientId()),
@@ -67,8 +67,8 @@ public record TimelineRow(
                         .orElse(""),
                 facts.latency().map(TimelineRow::level).orElse(0),
                 facts.errors().stream().map(KafkaError::name).toList(),
-                said.outcome(),
-                said.frames());
+                entry.outcome(),
+                entry.frames());
     }
 
     private static double millis(Duration latency) {
@@ -80,12 +80,12 @@ public record TimelineRow(
         return (int) Math.min(HIGHEST_LEVEL, Math.round(level));
     }
 
-    /** Whether there is more to say than that it was answered. */
+    /** Returns whether the exchange has an error or no recorded response. */
     public boolean hasRemark() {
         return !errors.isEmpty() || outcome != Outcome.ANSWERED;
     }
 
-    /** The classes of its element. */
+    /** Returns the CSS classes of the row. */
     public String styles() {
         return errors.isEmpty() ? outcome.style() : outcome.style() + " wrong";
     }

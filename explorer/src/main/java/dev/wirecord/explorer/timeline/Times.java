@@ -7,17 +7,17 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Times as people read them.
+ * Formats times for the page.
  *
- * @param beginning when the first request came
- * @param zone whose clock is shown
+ * @param beginning the time of the first request
+ * @param zone the time zone to show
  */
 record Times(Instant beginning, ZoneId zone) {
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT);
 
-    /** The day and the time of the beginning, and how far the zone is from UTC. */
+    /** Returns the date and time of the first request, with the UTC offset. */
     String date() {
         return DATE.format(beginning.atZone(zone));
     }
@@ -26,7 +26,7 @@ record Times(Instant beginning, ZoneId zone) {
         return CLOCK.format(time.atZone(zone));
     }
 
-    /** As in +0.250, +1:02.250 and +3:01:02.250. */
+    /** Returns the time since the first request, as in +0.250, +1:02.250 and +3:01:02.250. */
     String since(Instant time) {
         return "+" + length(Duration.between(beginning, time));
     }

@@ -1,4 +1,4 @@
-/** A conversation as web pages: a list of requests and responses that opens each, for people who were sent the folder. */
+/** Writes the web page of a capture or recording. */
 @NullMarked
 package dev.wirecord.explorer.timeline;
 

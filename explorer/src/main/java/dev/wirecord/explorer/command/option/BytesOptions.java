@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.command.option;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.input.BytesText;
 import dev.wirecord.explorer.input.GivenBytes;
@@ -33,48 +34,41 @@ public final class BytesOptions {
             arity = "0..*",
             paramLabel = "HEX|FILE",
             description =
-                    "The bytes in hex or any other form in which programs write them, or the name of a file that has"
-                            + " them. What is hex is no name: for a file named cafe write -f cafe. Without them and"
-                            + " without -f, or for -, standard input is read.")
+                    "The bytes in hex or another text form, or file names. Valid hex is never taken as a file name: for a file named cafe, use -f cafe. Without arguments and -f, or for -, standard input is read.")
     private List<String> given = List.of();
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description =
-                    "Read the bytes from a file. Like standard input, it holds the bytes themselves or a text of them,"
-                            + " such as a dump by xxd, hexdump, od, tcpdump or Wireshark, a literal of a programming"
-                            + " language, or base64.")
-    private Path file;
+                    "Read a file: raw bytes, base64, a byte literal, or a dump by xxd, hexdump, od, tcpdump or Wireshark. Repeatable.")
+    private List<Path> files = List.of();
 
     /** The files that the arguments name; none when they are bytes. */
     private List<Path> named;
 
-    /** The file, where that is one of a broker's, or a folder of them. */
+    /** Returns the input if it is a broker's file or a directory. */
     public Optional<Path> stored() throws IOException {
-        Path source = given.isEmpty() ? file : named().size() == 1 ? named().get(0) : null;
-        return !InputFile.isStandard(source) && StoredFiles.isOne(source) ? Optional.of(source) : Optional.empty();
+        List<Path> paths = paths();
+        return paths.size() == 1 && !InputFile.isStandard(paths.get(0)) && StoredFiles.isOne(paths.get(0))
+                ? Optional.of(paths.get(0))
+                : Optional.empty();
     }
 
-    /** The file or standard input, where that is a conversation, which need not fit into memory. */
-    public Optional<InputStream> conversation() throws IOException {
-        Path source = file;
-        if (!given.isEmpty() && !given.equals(List.of(InputFile.STANDARD))) {
-            if (named().size() != 1) {
-                return Optional.empty();
-            }
-            source = named().get(0);
+    /** Returns the input if it is a capture or recording, which is streamed. */
+    public Optional<TrafficInput> traffic() throws IOException {
+        List<Path> paths = paths();
+        if (paths.size() != 1) {
+            return rotated(paths);
         }
+        Path source = paths.get(0);
         boolean isStandard = InputFile.isStandard(source);
         if (!isStandard && Files.isDirectory(source)) {
             return Optional.empty();
         }
         InputStream in = isStandard ? new BufferedInputStream(System.in) : SavedConversation.contentOf(source);
-        in.mark(SavedConversation.BEGINNING);
-        byte[] beginning = in.readNBytes(SavedConversation.BEGINNING);
-        in.reset();
-        if (SavedConversation.isOne(beginning)) {
-            return Optional.of(in);
+        if (SavedConversation.isOne(SavedConversation.peek(in))) {
+            return Optional.of(new TrafficInput(in));
         }
         if (isStandard) {
             // So that its beginning can be read again.
@@ -82,7 +76,7 @@ public final class BytesOptions {
         } else if (!Files.isRegularFile(source)) {
             // A pipe, which can be read but once.
             System.setIn(in);
-            file = Path.of(InputFile.STANDARD);
+            files = List.of();
             given = List.of();
         } else {
             in.close();
@@ -90,17 +84,54 @@ public final class BytesOptions {
         return Optional.empty();
     }
 
-    public GivenBytes read(CodecRegistry registry) throws IOException {
-        List<Path> files = named();
-        InputReader reader = new InputReader(registry);
-        if (given.isEmpty() || given.equals(List.of(InputFile.STANDARD))) {
-            return reader.content(InputFile.read(file));
+    /** Returns several captures as one input. Empty files are allowed among them, because tcpdump may just have rotated. */
+    private static Optional<TrafficInput> rotated(List<Path> paths) throws IOException {
+        List<Path> captures = new ArrayList<>();
+        List<Path> others = new ArrayList<>();
+        boolean hasTraffic = false;
+        for (Path path : paths) {
+            if (!Files.isRegularFile(path)) {
+                others.add(path);
+                continue;
+            }
+            try (InputStream in = SavedConversation.contentOf(path)) {
+                byte[] beginning = SavedConversation.peek(in);
+                boolean isTraffic = SavedConversation.isOne(beginning);
+                hasTraffic |= isTraffic;
+                if (isTraffic && !RecordingReader.isRecording(beginning)) {
+                    captures.add(path);
+                } else if (beginning.length > 0) {
+                    others.add(path);
+                }
+            }
         }
-        if (files.isEmpty()) {
+        if (hasTraffic && !others.isEmpty()) {
+            throw new InputException("only pcap and pcapng files can be read as one capture, but " + others.get(0)
+                    + (Files.exists(others.get(0)) ? " is not one; explain it separately" : " does not exist"));
+        }
+        return hasTraffic ? Optional.of(new TrafficInput(captures)) : Optional.empty();
+    }
+
+    /** Returns the files to read, with a hyphen for standard input; none if the arguments are bytes. */
+    private List<Path> paths() {
+        List<Path> arguments = named();
+        if (!given.isEmpty() && !given.equals(List.of(InputFile.STANDARD))) {
+            return arguments;
+        }
+        return files.isEmpty() ? List.of(Path.of(InputFile.STANDARD)) : files;
+    }
+
+    public GivenBytes read(CodecRegistry registry) throws IOException {
+        List<Path> paths = paths();
+        InputReader reader = new InputReader(registry);
+        if (paths.isEmpty()) {
             return parse(reader, String.join("\n", given));
         }
+        if (paths.size() == 1 && (given.isEmpty() || InputFile.isStandard(paths.get(0)))) {
+            return reader.content(InputFile.read(paths.get(0)));
+        }
         List<GivenBytes> contents = new ArrayList<>();
-        for (Path each : files) {
+        for (Path each : paths) {
             contents.add(reader.content(InputFile.read(each)));
         }
         return GivenBytes.together(contents);
@@ -108,7 +139,7 @@ public final class BytesOptions {
 
     /** What can be read as bytes is no name, even if a file is called so. */
     private List<Path> named() {
-        if (!given.isEmpty() && file != null) {
+        if (!given.isEmpty() && !files.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "either HEX or -f FILE, not both");
         }
         if (named == null) {

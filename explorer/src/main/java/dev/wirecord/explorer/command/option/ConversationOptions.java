@@ -1,23 +1,20 @@
 package dev.wirecord.explorer.command.option;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.command.terminal.Paint;
+import dev.wirecord.explorer.conversation.ExchangeSelector;
 import dev.wirecord.explorer.conversation.ExchangeText;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.names.MessageNames;
-import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
-import dev.wirecord.explorer.text.VisibleText;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Option;
 
-/** Which exchanges a command prints, and how much of each. */
+/** The options that select APIs and the level of detail, shared by all commands that list exchanges. */
 public final class ConversationOptions {
 
     @Option(
@@ -25,14 +22,12 @@ public final class ConversationOptions {
             paramLabel = "API",
             completionCandidates = Candidates.Apis.class,
             split = ",",
-            description = "Of a conversation, show only these APIs, by name or key, with commas between them.")
+            description = "Show only requests of these APIs: names or keys, separated by commas.")
     private List<String> only = List.of();
 
     @Option(
             names = "--trees",
-            description =
-                    "Of a conversation, also show what requests and responses say. Of a log segment, show each batch"
-                            + " part by part.")
+            description = "Also show the decoded requests and responses. For a log segment, show each batch field by field.")
     private boolean trees;
 
     /** Returns whether any of these options was given. */
@@ -40,42 +35,26 @@ public final class ConversationOptions {
         return trees || !only.isEmpty();
     }
 
-    /** Whether to show messages whole. */
+    /** Returns whether to show decoded messages. */
     public boolean hasTrees() {
         return trees;
     }
 
     /**
-     * Returns the filter for exchanges. It also learns topic ids, because --only usually hides Metadata responses.
+     * Combines --only with the other filters.
      *
-     * @throws dev.wirecord.explorer.names.UnknownNameException when an API that was asked for does not exist
+     * @throws dev.wirecord.explorer.names.UnknownNameException if an API does not exist
      */
-    public Predicate<Exchange> wanted(CodecRegistry registry, TopicMessages topics) {
+    public ExchangeSelector selector(CodecRegistry registry, TopicMessages topics, FilterOptions filters) {
         MessageNames names = new MessageNames(registry);
         Set<Integer> apis = only.stream().map(name -> names.api(name).apiKey()).collect(Collectors.toSet());
-        FrameRecords records = new FrameRecords(registry, topics);
-        return exchange -> {
-            records.learnTopicIds(exchange);
-            return apis.isEmpty() || apis.contains(exchange.id().apiKey());
-        };
+        return new ExchangeSelector(registry, topics, filters.filter(apis));
     }
 
-    /** What prints an exchange, one at a time, if it is wanted. */
-    public Consumer<Exchange> printer(
+    /** Returns a printer with the level of detail that the options specify. */
+    public ExchangePrinter printer(
             CodecRegistry registry, TopicMessages topics, OutputOptions output, NumbersForm numbers) {
-        Predicate<Exchange> wanted = wanted(registry, topics);
-        ExchangeText text = new ExchangeText(
-                registry, trees, numbers, error -> Paint.text(output.ansi(), error, Style.bold, Style.fg_red), topics);
-        return exchange -> {
-            if (wanted.test(exchange)) {
-                print(exchange, text, output);
-            }
-        };
-    }
-
-    /** Line by line: clients speak at the same time, and their answers must not get into each other. */
-    private static synchronized void print(Exchange exchange, ExchangeText text, OutputOptions output) {
-        output.print(
-                output.isJson() ? VisibleText.ofJson(text.json(exchange).toString()) + "\n" : text.lines(exchange));
+        UnaryOperator<String> highlight = error -> Paint.text(output.ansi(), error, Style.bold, Style.fg_red);
+        return new ExchangePrinter(new ExchangeText(registry, trees, numbers, highlight, topics), output);
     }
 }

@@ -12,18 +12,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads files, and standard input where none is named or the name is a hyphen. */
+/** Reads input files, or standard input if the name is absent or a hyphen. */
 public final class InputFile {
 
-    /** What stands for standard input and output. */
+    /** The name for standard input and output. */
     static final String STANDARD = "-";
 
-    /** More than any message and most captures have, and less than an array can hold. */
-    private static final int LARGEST = 1 << 30;
+    /** Larger than any message, and small enough for an array. Captures are streamed and have no limit. */
+    private static final int MAX_BYTES = 1 << 30;
 
     private static final int BEGINNING = 1 << 12;
 
-    /** Neither hex nor JSON looks like a path, or like a word with a dot and the end of a file's name. */
+    /** Matches a path or a name with an extension, but neither hex nor JSON. */
     private static final Pattern FILE_NAME =
             Pattern.compile("\\.{0,2}/\\w[^\\s{}\\[\\]\"]*|(?=.*[g-zG-Z])[^\\s{}\\[\\]\"]*\\w\\.[a-z]\\w{1,7}");
 
@@ -33,15 +33,15 @@ public final class InputFile {
         return file == null || file.toString().equals(STANDARD);
     }
 
-    /** The content of a file, or of standard input where {@code file} is null or a hyphen. */
+    /** Returns the content of a file, or of standard input if {@code file} is null or a hyphen. */
     public static byte[] read(@Nullable Path file) throws IOException {
         if (file == null || isStandard(file)) {
-            return requireFit("Standard input", System.in.readNBytes(LARGEST + 1));
+            return requireFit("Standard input", System.in.readNBytes(MAX_BYTES + 1));
         }
         if (Files.isDirectory(file)) {
-            throw new InputException(file + " is a folder, and no file");
+            throw new InputException(file + " must be a file, but is a directory");
         }
-        if (Files.size(file) <= LARGEST) {
+        if (Files.size(file) <= MAX_BYTES) {
             return requireFit(file.toString(), Files.readAllBytes(file));
         }
         try (var in = Files.newInputStream(file)) {
@@ -49,7 +49,7 @@ public final class InputFile {
         }
     }
 
-    /** The file, pipe or folder of a name; nothing when there is none. */
+    /** Returns the file, pipe or directory with this name, if it exists. */
     static Optional<Path> find(String name) {
         try {
             Path path = new PathConverter().convert(name);
@@ -59,7 +59,7 @@ public final class InputFile {
         }
     }
 
-    /** What to say when a text that cannot be read is the name of a file, perhaps with an at sign as curl has it. */
+    /** Returns the error for an unreadable argument that looks like a file name, with or without curl's at sign. */
     static Optional<InputException> namedInstead(String text) {
         String name = text.startsWith("@") ? text.substring(1) : text;
         if (find(name).filter(Files::isRegularFile).isPresent()) {
@@ -71,7 +71,7 @@ public final class InputFile {
     }
 
     private static byte[] requireFit(String name, byte[] content) {
-        if (content.length > LARGEST) {
+        if (content.length > MAX_BYTES) {
             throw tooLarge(name, Arrays.copyOf(content, BEGINNING));
         }
         return content;
@@ -82,6 +82,6 @@ public final class InputFile {
                 .map(found -> " It begins like " + found.name() + ". " + found.advice())
                 .orElse("");
         return new InputException(
-                name + " has more than " + LARGEST + " bytes, which is the most that is read." + looks);
+                name + " exceeds the limit of " + MAX_BYTES + " bytes." + looks);
     }
 }

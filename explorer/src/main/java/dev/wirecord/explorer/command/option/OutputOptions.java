@@ -2,6 +2,7 @@ package dev.wirecord.explorer.command.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explorer.command.FittedWriter;
+import dev.wirecord.explorer.command.StandardOutput;
 import dev.wirecord.explorer.command.terminal.ColorMode;
 import dev.wirecord.explorer.command.terminal.Terminal;
 import dev.wirecord.explorer.command.terminal.TextTable;
@@ -47,6 +48,11 @@ public final class OutputOptions {
                     : new PrintWriter(new FittedWriter(spec.commandLine().getOut(), Terminal.width()), true);
         }
         return fitted;
+    }
+
+    /** Returns whether further output is pointless: a write has failed, or the pipe has no reader. */
+    public boolean isClosed() {
+        return StandardOutput.isAbandoned() || spec.commandLine().getOut().checkError();
     }
 
     public void print(JsonNode node) {

@@ -45,7 +45,7 @@ public final class RecordOptions {
         warnings.forEach(warning -> err.println("wirecord: " + VisibleText.of(warning)));
         if (!warnings.isEmpty()) {
             err.println("Without an earlier Metadata response, Produce and Fetch v13+ need the topic id as TOPIC."
-                    + (spec.findOption("--topic") == null ? "" : " For a copied log segment, add --topic NAME."));
+                    + (spec.findOption("--from") == null ? "" : " For a copied log segment, add --topic NAME."));
         }
     }
 

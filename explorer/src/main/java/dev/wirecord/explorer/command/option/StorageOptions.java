@@ -15,40 +15,35 @@ import dev.wirecord.explorer.storage.TopicMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** What to show of the files of brokers, and how. */
+/** The options for a broker's files, such as log segments and indexes. */
 public final class StorageOptions {
 
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(
-            names = "--topic",
-            paramLabel = "NAME",
-            description = "Of a log segment, the topic, such as __consumer_offsets, when neither its folder nor its"
-                    + " records tell.")
-    private @Nullable String topic;
-
-    @Option(names = "--from", paramLabel = "OFFSET", description = "Of log segments, show records from this offset on.")
+    @Option(names = "--from", paramLabel = "OFFSET", description = "For log segments, show records from this offset on.")
     private long from;
 
     /**
-     * Explains a file or a folder of a broker.
+     * Explains a file or a log directory.
      *
-     * @param numbers what stands in JSON for a number that has a name
-     * @param isWhole whether long keys and values are shown to their end
-     * @param atMost how many records of a batch are shown
+     * @param topic the values of --topic; at most one
+     * @param numbers how JSON shows error codes and enumerations
+     * @param isWhole whether long keys and values are shown completely
+     * @param atMost the maximum number of records shown per batch
      * @return the exit code
      */
     public int explain(
             Path path,
+            List<String> topic,
             CodecRegistry registry,
             TopicMessages topics,
             OutputOptions output,
@@ -57,6 +52,10 @@ public final class StorageOptions {
             boolean isWhole,
             int atMost)
             throws IOException {
+        if (topic.size() > 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--topic must be specified only once for a broker's files, but was " + topic);
+        }
         boolean isJson = output.isJson();
         Report report = new Report(
                 output.out(),
@@ -65,7 +64,7 @@ public final class StorageOptions {
                 fault -> Paint.text(output.ansi(), fault, Style.bold, Style.fg_red),
                 () -> !StandardOutput.isAbandoned());
         Selection selection = new Selection(
-                Optional.ofNullable(topic), from, isJson ? Integer.MAX_VALUE : atMost, isWhole, hasTrees, numbers);
+                topic.stream().findFirst(), from, isJson ? Integer.MAX_VALUE : atMost, isWhole, hasTrees, numbers);
         LongMessages messages =
                 isWhole ? LongMessages.whole(registry, topics) : LongMessages.abridged(registry, topics, atMost);
         new StoredFiles(
@@ -76,7 +75,7 @@ public final class StorageOptions {
                         topics)
                 .explain(path);
         output.out().flush();
-        return report.isWrong() ? ExitCodes.WRONG : ExitCodes.SOUND;
+        return report.isWrong() && !StandardOutput.isAbandoned() ? ExitCodes.WRONG : ExitCodes.SOUND;
     }
 
     private static String tree(

@@ -1,4 +1,4 @@
-// The list of a conversation: filters it, and explains an exchange when it is opened. Without scripts all lines are there.
+// Filters the list of exchanges, and explains an exchange when it is opened. Without JavaScript, all rows are shown.
 (function () {
   "use strict";
 
@@ -9,10 +9,12 @@
   const left = document.getElementById("left");
   const wrong = document.getElementById("wrong");
   const [api, client, error, words] = ["api", "client", "error", "words"].map((id) => document.getElementById(id));
+  // The filters for brokers, topics and groups, whose values are the keys in a row's data-keys.
+  const keyed = Array.from(form.querySelectorAll(".keyed"));
 
   let reachable = rows[0];
 
-  /** What filters look at, read from a row when the first filter is set. */
+  /** Returns the values that filters match; they are read from the row on first use. */
   function facts(row) {
     if (!row.facts) {
       const text = (selector) => {
@@ -22,6 +24,7 @@
       row.facts = {
         api: text(".api b"),
         client: text(".client i"),
+        keys: (row.dataset.keys || "").split(" "),
         connection: text(".lane"),
         errors: Array.from(row.querySelectorAll(".errors b"), (name) => name.textContent),
         text: row.firstElementChild.textContent.toLowerCase(),
@@ -35,14 +38,15 @@
       case "": return true;
       case "any": return errors.length > 0;
       case "none": return row.classList.contains("unanswered");
+      case "undecoded": return row.classList.contains("undecoded");
       default: return errors.includes(error.value);
     }
   }
 
-  /** Shows the rows that all filters let through, and says how many they are. */
+  /** Shows the rows that match all filters, and their count. */
   function filter() {
     const typed = words.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const isFiltered = typed.length > 0 || [api, client, error].some((choice) => choice.value !== "");
+    const isFiltered = typed.length > 0 || [api, client, error, ...keyed].some((choice) => choice.value !== "");
     let count = 0;
     const shownIn = new Map(groups.map((group) => [group, 0]));
     for (const row of rows) {
@@ -50,6 +54,7 @@
       const isShown = !isFiltered
         || (!api.value || api.value === has.api)
         && (!client.value || client.value === has.client || client.value === has.connection)
+        && keyed.every((choice) => !choice.value || has.keys.includes(choice.value))
         && hasChosenError(row, has.errors)
         && typed.every((word) => has.text.includes(word));
       if (row.hidden === isShown) {
@@ -60,7 +65,7 @@
         shownIn.set(row.parentElement, shownIn.get(row.parentElement) + 1);
       }
     }
-    // How high a group is that is out of view.
+    // Sets the height of groups that are out of view.
     shownIn.forEach((shown, group) => {
       group.hidden = shown === 0;
       group.style.setProperty("--rows", shown);
@@ -76,7 +81,7 @@
     }
   }
 
-  /** One line can be reached by Tab, and the others from there by arrows. */
+  /** Makes a row the list's only tab stop; arrow keys reach the others. */
   function reach(row) {
     reachable.firstElementChild.tabIndex = -1;
     row.firstElementChild.tabIndex = 0;
@@ -88,7 +93,7 @@
     filter();
   }
 
-  /** Runs a script of this folder. */
+  /** Runs a script from the page's directory. */
   function load(path) {
     return new Promise((resolve, reject) => {
       const script = document.createElement("script");
@@ -99,7 +104,7 @@
       };
       script.onerror = () => {
         script.remove();
-        reject(new Error(path + " is missing: the page needs the whole folder."));
+        reject(new Error(path + " is missing: the page needs its whole directory."));
       };
       document.head.append(script);
     });
@@ -107,17 +112,17 @@
 
   let explainer = null;
 
-  /** The explainer is larger than the list, and waits until it is needed. */
+  /** Loads the explainer on first use, because it is larger than the list. */
   function loadExplainer() {
     explainer = explainer || load("assets/schemas.js").then(() => load("assets/explainer.js"));
     explainer.catch(() => (explainer = null));
     return explainer;
   }
 
-  /** The API, the version, the frames of request and response, and any decoded records. */
+  /** Returns the API key, the version, both frames, and any decoded records. */
   async function framesOf(row) {
     const [script, place] = row.dataset.frames.split("-");
-    // A script that comes later has frames of its own in the same place, so they are taken out at once.
+    // Each script overwrites the same variable, so it is read at once.
     const frames = await load("frames/" + script + ".js").then((loaded) => loaded.frames);
     return frames[place];
   }
@@ -133,13 +138,13 @@
     return element;
   }
 
-  /** Explains a message in a place of its own. Long ones show their ends, and the rest on request. */
+  /** Explains a message in an element. A long one is abridged until the user expands it. */
   function explain(place, bytes, options) {
     place.innerHTML = wirecord.explain(bytes, options);
     const size = new DataView(bytes.buffer).getInt32(0) + 4;
     if (bytes.length < size) {
       place.prepend(paragraph("This message has " + size.toLocaleString("en") + " bytes, and only the first "
-        + bytes.length.toLocaleString("en") + " are in this folder. The explanation ends there.", "cut"));
+        + bytes.length.toLocaleString("en") + " were captured or stored. The explanation ends there.", "cut"));
     }
     if (place.querySelector(".left-out")) {
       const button = document.createElement("button");
@@ -158,10 +163,10 @@
     return element;
   }
 
-  /** What an open exchange says. */
+  /** Fills an opened row with its request and response. */
   async function fill(place, row) {
     if (!row.dataset.frames) {
-      place.replaceChildren(paragraph("A token of SASL, which is secret and not in this folder.", "quiet"));
+      place.replaceChildren(paragraph("This is a SASL token. It is secret and was not stored.", "quiet"));
       return;
     }
     const [key, version, request, response, records] = (await Promise.all([framesOf(row), loadExplainer()]))[0];
@@ -186,7 +191,7 @@
       parts.append(link("response-" + row.id, "Response"));
       add(response, { api: key, version, kind: "response", id: "response-" + row.id, heading: "Response" });
     } else {
-      parts.append("Response: " + row.querySelector(".errors").textContent);
+      parts.append("Response: " + Array.from(row.querySelectorAll(".errors, .remarks"), (note) => note.textContent).join(""));
     }
   }
 
@@ -222,7 +227,7 @@
     row.firstElementChild.focus({ preventScroll: true });
   }
 
-  /** Brings the exchange of the address into view, and opens it. */
+  /** Scrolls to the exchange in the URL fragment, and opens it. */
   async function go() {
     const [, part, number] = /^#(?:(request|response)-)?(\d+)$/.exec(location.hash) || [];
     const row = number && document.getElementById(number);
@@ -249,7 +254,7 @@
     if (row.classList.contains("open")) {
       close(row);
     } else {
-      // Without the jump that a new address means.
+      // Setting location.hash would scroll.
       history.replaceState(null, "", "#" + row.id);
       open(row);
     }
@@ -303,7 +308,7 @@
   reach(reachable);
   filter();
   addEventListener("hashchange", go);
-  // An address that is there already changes nothing, so links to the same exchange have to ask.
+  // A link to the current fragment fires no hashchange event.
   document.querySelectorAll(".found a, .bars a").forEach((each) => each.addEventListener("click", () => {
     if (each.getAttribute("href") === location.hash) {
       go();

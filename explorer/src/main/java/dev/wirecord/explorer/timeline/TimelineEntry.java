@@ -4,26 +4,23 @@ import dev.wirecord.explorer.conversation.ExchangeFacts;
 import java.time.Instant;
 
 /**
- * What is remembered of an exchange while the others are read.
+ * The data of an exchange that stays in memory until the page is written.
  *
- * @param facts what the list says of it
- * @param outcome what became of it
+ * @param facts the basic properties
+ * @param outcome how it ended
+ * @param labels its broker, topics, groups and remarks
  * @param frames where its frames were written; empty if they were not
  */
-record Said(ExchangeFacts facts, Outcome outcome, String frames) {
+record TimelineEntry(ExchangeFacts facts, Outcome outcome, RowLabels labels, String frames) {
 
     static final Instant NEVER = Instant.MAX;
-
-    Said at(String place) {
-        return new Said(facts, outcome, place);
-    }
 
     Instant time() {
         return facts.time();
     }
 
-    /** When the answer came; {@link #NEVER} without one. */
-    Instant answered() {
+    /** Returns when the response arrived, or {@link #NEVER}. */
+    Instant respondedAt() {
         return facts.latency().map(time()::plus).orElse(NEVER);
     }
 
@@ -31,8 +28,8 @@ record Said(ExchangeFacts facts, Outcome outcome, String frames) {
         return !facts.errors().isEmpty();
     }
 
-    /** Whether somebody who looks for a fault wants to see it. */
-    boolean isTrouble() {
+    /** Returns whether the exchange has an error or lacks its response. */
+    boolean isFailure() {
         return hasErrors() || outcome == Outcome.UNANSWERED;
     }
 }

@@ -1,0 +1,73 @@
+package dev.wirecord.explorer.command;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** The kinds of input and output of {@code explain}, and the table of the options that apply to each. */
+enum ExplainMode {
+    BYTES("message bytes"),
+    STORED("a broker's files"),
+    LISTING("a capture or recording"),
+    SUMMARY("--summary"),
+    PAGE("--site");
+
+    /** Every option by its longest name; a test keeps this complete. */
+    static final Map<String, Set<ExplainMode>> OPTIONS = Map.ofEntries(
+            Map.entry("--help", EnumSet.allOf(ExplainMode.class)),
+            Map.entry("--class-path", EnumSet.allOf(ExplainMode.class)),
+            Map.entry("--file", EnumSet.allOf(ExplainMode.class)),
+            Map.entry("--response", Set.of(BYTES)),
+            Map.entry("--body", Set.of(BYTES)),
+            Map.entry("--api", Set.of(BYTES)),
+            Map.entry("--version", Set.of(BYTES)),
+            Map.entry("--records", Set.of(BYTES, STORED)),
+            Map.entry("--all", Set.of(BYTES, STORED)),
+            Map.entry("--from", Set.of(STORED)),
+            Map.entry("--trees", Set.of(STORED, LISTING)),
+            Map.entry("--names", Set.of(BYTES, STORED, LISTING)),
+            Map.entry("--json", Set.of(BYTES, STORED, LISTING, SUMMARY)),
+            Map.entry("--color", Set.of(BYTES, STORED, LISTING, SUMMARY)),
+            Map.entry("--key", Set.of(BYTES, STORED, LISTING, PAGE)),
+            Map.entry("--value", Set.of(BYTES, STORED, LISTING, PAGE)),
+            Map.entry("--topic", Set.of(STORED, LISTING, SUMMARY, PAGE)),
+            Map.entry("--only", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--broker", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--group", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--summary", Set.of(SUMMARY)),
+            Map.entry("--site", Set.of(PAGE)),
+            Map.entry("--without-values", Set.of(PAGE)));
+
+    /** Misuse of these is a usage error. Earlier releases ignored the others, so scripts that pass them only get a warning. */
+    private static final Set<String> STRICT = Set.of("--broker", "--group", "--summary", "--site");
+
+    private final String subject;
+
+    ExplainMode(String subject) {
+        this.subject = subject;
+    }
+
+    /** Reports each given option that does not apply in this mode. */
+    void checkOptions(CommandLine command) {
+        List<String> ignored = command.getParseResult().matchedOptions().stream()
+                .map(OptionSpec::longestName)
+                .distinct()
+                .filter(option -> !requireNonNull(OPTIONS.get(option), option).contains(this))
+                .toList();
+        for (String option : ignored) {
+            if (STRICT.contains(option)) {
+                throw new ParameterException(command, option + " does not apply to " + subject
+                        + (this == PAGE ? ", whose page includes the summary" : "; it requires a capture or recording"));
+            }
+        }
+        for (String option : ignored) {
+            command.getErr().println("wirecord: warning: " + option + " does not apply to " + subject + " and is ignored");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.wirecord.explorer.inspect;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.explorer.text.VisibleText;
+
+/**
+ * Identifies the broker of an exchange.
+ *
+ * @param address {@code host:port}; empty if unknown, as in a recording of format 1
+ * @param nodeId the node id; negative until a response has advertised this address
+ */
+public record BrokerName(String address, int nodeId) {
+
+    /** Returns the address without the port, and without the brackets of an IPv6 address. */
+    public static String hostOf(String address) {
+        int colon = address.lastIndexOf(':');
+        String host = colon < 0 ? address : address.substring(0, colon);
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /** Adds the members {@code broker} and {@code nodeId}, which are null if unknown. */
+    public void addTo(ObjectNode json) {
+        json.put("broker", address.isEmpty() ? null : address).put("nodeId", nodeId < 0 ? null : nodeId);
+    }
+
+    /** Returns the escaped address and the node id, as in {@code 10.0.0.2:9092 (node 1)}. */
+    public String text() {
+        return nodeId < 0 ? VisibleText.of(address) : VisibleText.of(address) + " (node " + nodeId + ")";
+    }
+}

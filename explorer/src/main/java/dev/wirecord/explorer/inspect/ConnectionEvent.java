@@ -1,0 +1,29 @@
+package dev.wirecord.explorer.inspect;
+
+import dev.wirecord.explorer.text.VisibleText;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * Something in a capture that is not an exchange, such as a reset or an unmatched response.
+ *
+ * @param kind the name of a constant of the capture reader's event kinds
+ * @param time the capture timestamp
+ * @param client the client's address
+ * @param broker the broker's address
+ * @param message a lower-case phrase that quotes no payload
+ */
+public record ConnectionEvent(String kind, Instant time, String client, String broker, String message) {
+
+    /** Returns a constant's name as words, such as {@code unmatched response}. */
+    public static String words(String constant) {
+        return constant.equals("TLS")
+                ? constant
+                : constant.toLowerCase(Locale.ROOT).replace('_', ' ').replace("api", "API");
+    }
+
+    /** Returns the connection and the message, escaped. */
+    public String text() {
+        return VisibleText.of(client + " -> " + broker + ": " + message);
+    }
+}

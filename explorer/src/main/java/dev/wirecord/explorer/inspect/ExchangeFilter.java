@@ -1,0 +1,34 @@
+package dev.wirecord.explorer.inspect;
+
+import java.util.Collections;
+import java.util.Set;
+
+/**
+ * Selects exchanges. An exchange must match each criterion that has values, and any one of its values.
+ *
+ * @param apiKeys API keys
+ * @param brokers node ids, hosts, or addresses as {@code host:port}
+ * @param topics topic names, or topic ids in base64
+ * @param groups group ids
+ */
+public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<String> topics, Set<String> groups) {
+
+    /** Returns whether an exchange is selected; the inspector resolves the filter's topic ids. */
+    public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {
+        return (apiKeys.isEmpty() || apiKeys.contains(exchange.apiKey()))
+                && (brokers.isEmpty() || matches(exchange.broker()))
+                && (topics.isEmpty() || topics.stream().map(inspector::resolveTopic).anyMatch(exchange.topics()::contains))
+                && matchesGroups(exchange);
+    }
+
+    /** Returns whether an exchange meets the group criterion, whatever the others are. */
+    public boolean matchesGroups(ExchangeDetails exchange) {
+        return groups.isEmpty() || !Collections.disjoint(groups, exchange.groups());
+    }
+
+    private boolean matches(BrokerName broker) {
+        return brokers.contains(broker.address())
+                || brokers.contains(BrokerName.hostOf(broker.address()))
+                || (broker.nodeId() >= 0 && brokers.contains(Integer.toString(broker.nodeId())));
+    }
+}

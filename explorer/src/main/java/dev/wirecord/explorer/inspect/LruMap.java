@@ -1,0 +1,35 @@
+package dev.wirecord.explorer.inspect;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A map that evicts its least recently used entry, so that memory does not grow with the length of a capture. */
+public final class LruMap<K, V> {
+
+    private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final int capacity;
+
+    /** Creates a map with at most {@code capacity} entries. */
+    public LruMap(int capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Returns the value of a key, or null. */
+    public @Nullable V get(K key) {
+        return entries.get(key);
+    }
+
+    /** Adds or replaces an entry. */
+    public void put(K key, V value) {
+        entries.put(key, value);
+        if (entries.size() > capacity) {
+            entries.remove(entries.keySet().iterator().next());
+        }
+    }
+
+    /** Removes an entry and returns its value, or null. */
+    public @Nullable V remove(K key) {
+        return entries.remove(key);
+    }
+}

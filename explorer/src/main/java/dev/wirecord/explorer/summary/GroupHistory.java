@@ -1,0 +1,45 @@
+package dev.wirecord.explorer.summary;
+
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.Fields;
+import dev.wirecord.explorer.inspect.NameText;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** The latest rebalances of one group. Subclasses derive them from the exchanges of a group protocol. */
+abstract class GroupHistory {
+
+    static final int MAX_REBALANCES = 50;
+    static final int MAX_MEMBERS = 256;
+
+    private final Deque<Rebalance> rebalances = new ArrayDeque<>();
+    private long count;
+
+    /** Applies an exchange of this group with its decoded messages. */
+    abstract void add(ExchangeDetails exchange, FieldValues request, FieldValues response);
+
+    final Rebalance start(Trigger trigger) {
+        if (rebalances.size() == MAX_REBALANCES) {
+            rebalances.removeFirst();
+        }
+        Rebalance rebalance = new Rebalance(trigger);
+        rebalances.add(rebalance);
+        count++;
+        return rebalance;
+    }
+
+    final Summary.Group report(String id, String type) {
+        return new Summary.Group(id, type, count, List.copyOf(rebalances));
+    }
+
+    static String memberId(FieldValues struct) {
+        return NameText.abbreviate(Fields.string(struct, "MemberId"));
+    }
+
+    /** Returns whether the response is present and has no top-level error. */
+    static boolean succeeded(FieldValues response) {
+        return Fields.number(response, "ErrorCode", -1) == 0;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.wirecord.explorer.summary;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.explorer.inspect.ApiDecoder;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.NameText;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Routes the exchanges of group protocols to the history of their group. */
+final class Groups {
+
+    static final int MAX_GROUPS = 1_000;
+
+    private record Key(String id, String type) {}
+
+    private final Map<Key, GroupHistory> histories = new HashMap<>();
+    private final Set<String> selected = new HashSet<>();
+    private long omitted;
+
+    /** Adds an exchange. Those that a filter hides count too, or their rebalances would seem to have no cause. */
+    void add(Exchange exchange, ExchangeDetails details, ApiDecoder decoder, boolean isSelected) {
+        String type = type(details.apiKey());
+        if (type != null && !details.groups().isEmpty()) {
+            Key key = new Key(NameText.abbreviate(details.groups().get(0)), type);
+            if (histories.size() < MAX_GROUPS || histories.containsKey(key)) {
+                histories
+                        .computeIfAbsent(
+                                key, any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory())
+                        .add(details, decoder.request(exchange), decoder.response(exchange));
+                if (isSelected) {
+                    selected.add(key.id());
+                }
+            } else {
+                omitted++;
+            }
+        }
+    }
+
+    private static @Nullable String type(int apiKey) {
+        return switch (apiKey) {
+            case ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT, ApiKeys.LEAVE_GROUP -> "classic";
+            case ApiKeys.CONSUMER_GROUP_HEARTBEAT -> "consumer";
+            case ApiKeys.SHARE_GROUP_HEARTBEAT -> "share";
+            case ApiKeys.STREAMS_GROUP_HEARTBEAT -> "streams";
+            default -> null;
+        };
+    }
+
+    /** Returns the number of requests whose group exceeded the limit. */
+    long omitted() {
+        return omitted;
+    }
+
+    /** Returns the groups of which a filter selected at least one membership request. */
+    List<Summary.Group> report() {
+        return histories.entrySet().stream()
+                .filter(group -> selected.contains(group.getKey().id()))
+                .map(group -> group.getValue().report(group.getKey().id(), group.getKey().type()))
+                .sorted(Comparator.comparing(Summary.Group::id).thenComparing(Summary.Group::type))
+                .toList();
+    }
+}

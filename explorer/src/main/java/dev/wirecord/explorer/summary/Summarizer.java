@@ -1,0 +1,100 @@
+package dev.wirecord.explorer.summary;
+
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.explorer.inspect.ApiDecoder;
+import dev.wirecord.explorer.inspect.ApiDecoders;
+import dev.wirecord.explorer.inspect.EventLog;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a {@link Summary} from a stream of exchanges, in bounded memory. Not thread-safe. */
+public final class Summarizer {
+
+    private final ApiDecoders decoders;
+    private final Clients clients = new Clients();
+    private final Latencies latencies = new Latencies();
+    private final Groups groups = new Groups();
+    private final SortedMap<String, Long> errors = new TreeMap<>();
+    private final SortedMap<String, Long> incomplete = new TreeMap<>();
+    private @Nullable Instant start;
+    private @Nullable Instant end;
+    private long requests;
+    private long withErrors;
+    private long withoutResponse;
+
+    /** Creates an empty summarizer. */
+    public Summarizer(ApiDecoders decoders) {
+        this.decoders = decoders;
+    }
+
+    /** Adds a selected exchange. */
+    public void add(Exchange exchange, ExchangeDetails details) {
+        count(details);
+        ApiDecoder decoder = decoders.of(exchange);
+        if (!exchange.isToken()) {
+            clients.add(details);
+        }
+        latencies.add(exchange, details, decoder);
+        groups.add(exchange, details, decoder, true);
+    }
+
+    /** Adds an exchange that a filter hides. It is not counted, but may be the trigger of a rebalance. */
+    public void addHidden(Exchange exchange, ExchangeDetails details) {
+        groups.add(exchange, details, decoders.of(exchange), false);
+    }
+
+    private void count(ExchangeDetails details) {
+        requests++;
+        if (start == null || details.time().isBefore(start)) {
+            start = details.time();
+        }
+        if (end == null || details.time().isAfter(end)) {
+            end = details.time();
+        }
+        withErrors += details.errors().isEmpty() ? 0 : 1;
+        details.errors().forEach(error -> errors.merge(error.name(), 1L, Long::sum));
+        details.problems().forEach(problem -> incomplete.merge(problem.kind().name(), 1L, Long::sum));
+        if (details.outcome().lacksResponse()) {
+            withoutResponse++;
+            incomplete.merge(details.outcome().name(), 1L, Long::sum);
+        }
+    }
+
+    /**
+     * Returns the summary so far.
+     *
+     * @param warnings sentences about what the file lacks
+     */
+    public Summary finish(EventLog events, List<String> warnings) {
+        List<String> all = new ArrayList<>(warnings);
+        addLimit(all, Clients.MAX_CLIENTS, "clients", clients.omitted());
+        addLimit(all, Latencies.MAX_SERIES, "latency rows", latencies.omitted());
+        addLimit(all, Groups.MAX_GROUPS, "groups", groups.omitted());
+        return new Summary(
+                new Summary.Totals(start, end, requests, withErrors, withoutResponse),
+                new TreeMap<>(errors),
+                new TreeMap<>(incomplete),
+                clients.report(),
+                latencies.report(),
+                groups.report(),
+                events,
+                all);
+    }
+
+    private static void addLimit(List<String> warnings, int limit, String items, long omitted) {
+        if (omitted > 0) {
+            warnings.add(String.format(
+                    Locale.ROOT,
+                    "The summary is limited to %,d %s; requests of further ones: %,d. Use a filter to see them.",
+                    limit,
+                    items,
+                    omitted));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.wirecord.explorer.summary;
+
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.NameText;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The request that triggered a rebalance, or that first revealed it if the cause is not in the traffic.
+ *
+ * @param cause the cause
+ * @param time when the request was sent, or when the response revealed the rebalance
+ * @param api the request's API and version
+ * @param client the client's address
+ * @param clientId the client id
+ * @param memberId the member id; empty if unknown
+ * @param reason the request's {@code Reason} field (KIP-800); empty without one
+ */
+public record Trigger(
+        Cause cause, Instant time, String api, String client, String clientId, String memberId, String reason) {
+
+    /** The causes of rebalances. The names appear in JSON output, so they must not change. */
+    public enum Cause {
+        MEMBER_JOINED("new member joined"),
+        MEMBER_REJOINED("known member rejoined"),
+        MEMBER_LEFT("member left"),
+        SUBSCRIPTION_CHANGED("subscription changed"),
+        NOT_VISIBLE("no visible cause");
+
+        private final String text;
+
+        Cause(String text) {
+            this.text = text;
+        }
+
+        /** Returns the cause as a lower-case phrase. */
+        public String text() {
+            return text;
+        }
+    }
+
+    static Trigger of(Cause cause, ExchangeDetails exchange, String memberId, String reason) {
+        return new Trigger(
+                cause,
+                cause == Cause.NOT_VISIBLE ? responseTime(exchange) : exchange.time(),
+                exchange.apiVersion(),
+                exchange.client(),
+                NameText.abbreviate(exchange.clientId()),
+                NameText.abbreviate(memberId),
+                NameText.abbreviate(reason));
+    }
+
+    static Instant responseTime(ExchangeDetails exchange) {
+        return exchange.time().plus(exchange.latency().orElse(Duration.ZERO));
+    }
+}
