@@ -68,7 +68,7 @@ class DamagedRecordingCommandsTest {
         assertReported(
                 bytes,
                 1,
-                "The file is damaged, and was read up to there: byte 87: timestamp is out of range (75 bytes left).");
+                "The file is corrupt, and was read up to the error: byte 87: timestamp is out of range (75 bytes left).");
     }
 
     private void assertReported(byte[] bytes, int exitCode, String message) throws Exception {

@@ -30,8 +30,8 @@ class ProxyCommandTest {
     private static final String START = "Clients that start at (\\S+) reach";
 
     private static final Pattern LINE =
-            Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}  127\\.0\\.0\\.1:\\d+ \"\\S+\"  \\w+ v\\d+ +\\d+"
-                    + " -> +\\d+ bytes +\\d+\\.\\d ms(  [A-Z_]+)?");
+            Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}  127\\.0\\.0\\.1:\\d+ \"\\S+\"  \\S+:\\d+  \\w+ v\\d+ +\\d+"
+                    + " -> +\\d+ bytes +\\d+\\.\\d ms(  (topic|group)=\\S+)?(  [A-Z_]+)?");
 
     /** A client's name can be anything. */
     private static final String CLIENT = "my\u001b[31mclient\u202e";
@@ -64,7 +64,7 @@ class ProxyCommandTest {
         lines.forEach(line -> assertTrue(LINE.matcher(line).matches(), line));
         assertTrue(lines.get(0).contains(" \"my\\u001b[31mclient\\u202e\"  ApiVersions v"), lines.get(0));
         assertTrue(lines.get(1).contains("  Heartbeat v4 "), lines.get(1));
-        assertTrue(lines.get(2).endsWith(" ms  REBALANCE_IN_PROGRESS"), lines.get(2));
+        assertTrue(lines.get(2).endsWith(" ms  group=readers  REBALANCE_IN_PROGRESS"), lines.get(2));
     }
 
     @Test

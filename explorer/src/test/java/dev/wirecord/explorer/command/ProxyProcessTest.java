@@ -163,6 +163,6 @@ class ProxyProcessTest {
     }
 
     private static long unanswered(String listing) {
-        return listing.lines().filter(line -> line.endsWith("no answer")).count();
+        return listing.lines().filter(line -> line.endsWith("no response")).count();
     }
 }

@@ -61,7 +61,7 @@ class TimelineOptionsTest {
     void nothingIsWrittenOfNothing() {
         Run run = site("--only", "Produce").expect(1);
 
-        assertEquals("No request is in it, so there are no pages.\n", run.err());
+        assertEquals("No request matches the filters; the input has 1.\nNo page was written.\n", run.err());
         assertFalse(Files.exists(folder.resolve("index.html")));
     }
 
@@ -73,18 +73,18 @@ class TimelineOptionsTest {
 
         Run run = site().expect(1);
 
-        assertTrue(run.err().startsWith("The file is damaged, and was read up to there: "), run.err());
-        assertTrue(Files.readString(folder.resolve("index.html")).contains("The file is damaged"));
+        assertTrue(run.err().startsWith("The file is corrupt, and was read up to the error: "), run.err());
+        assertTrue(Files.readString(folder.resolve("index.html")).contains("The file is corrupt"));
     }
 
     @Test
     void otherInputHasNoPages() {
         assertEquals(
-                "wirecord: --site takes a capture, or a recording by \"wirecord proxy\"\nTry 'wirecord explain"
+                "wirecord: --site does not apply to message bytes; it requires a capture or recording\nTry 'wirecord explain"
                         + " --help'.\n",
                 Run.of("explain", "--site", folder.toString(), "00").expect(2).err());
         assertEquals(
-                "wirecord: --without-values goes with --site DIR\nTry 'wirecord explain --help'.\n",
+                "wirecord: --without-values requires --site DIR\nTry 'wirecord explain --help'.\n",
                 Run.of("explain", "--without-values", "00").expect(2).err());
     }
 }

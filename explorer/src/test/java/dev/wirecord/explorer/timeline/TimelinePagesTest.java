@@ -123,15 +123,15 @@ class TimelinePagesTest {
 
         String zone = "\\d\\d:\\d\\d:00";
         List<String> expected = List.of(
-                "1 \\+0.000 " + zone + ".000 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 30.0 ms",
+                "1 \\+0.000 " + zone + ".000 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 30.0 ms group=g",
                 "2 \\+0.020 " + zone + ".020 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 15.0 ms"
-                        + " REBALANCE_IN_PROGRESS",
-                "3 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 Heartbeat v0 24 no answer",
+                        + " group=g REBALANCE_IN_PROGRESS",
+                "3 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 Heartbeat v0 24 group=g no response",
                 "4 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Produce v3 2 in flight 28"
-                        + " wants no answer \\(acks=0\\)",
-                "5 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 5.0 ms",
+                        + " no response expected \\(acks=0\\)",
+                "5 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 5.0 ms group=g",
                 // A later request has been answered, so the third waits no longer.
-                "6 \\+2:00.040 \\d\\d:\\d\\d:00.040 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 1.0 ms");
+                "6 \\+2:00.040 \\d\\d:\\d\\d:00.040 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 1.0 ms group=g");
         List<String> rows = rows(html);
         assertEquals(expected.size(), rows.size());
         for (int i = 0; i < rows.size(); i++) {
@@ -210,8 +210,8 @@ class TimelinePagesTest {
         assertTrue(rows(html).get(3).endsWith("REBALANCE_IN_PROGRESS"));
         assertTrue(
                 html.contains(
-                        "10 requests are too many for a page: these are the first 3 requests, and 1 later one with"
-                                + " an error or without an answer."),
+                        "10 requests are too many for a page: it lists the first 3 requests, and 1 later one with"
+                                + " an error or without a response."),
                 html);
         assertEquals(
                 List.of(26, 10, 1_024, 10, 26, 10, 26, 10),
