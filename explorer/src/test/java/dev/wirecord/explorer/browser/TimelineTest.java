@@ -102,6 +102,21 @@ class TimelineTest {
     }
 
     @Test
+    void theSummaryIsOnTopAndTopicAndBrokerFilter() {
+        assertTrue(browser.text("#summary-clients").contains("\"<b>shop</b>\" 127.0.0.1 apache-kafka-java"));
+        assertTrue(browser.text("#summary-latency").contains("Produce"));
+        int all = browser.visibleTexts(ROWS).size();
+
+        browser.choose("#broker", browser.element("#broker option:last-child").getText());
+        assertEquals(all, browser.visibleTexts(ROWS).size());
+        browser.choose("#topic", browser.element("#topic option:last-child").getText());
+        List<String> rows = browser.visibleTexts(ROWS);
+
+        assertTrue(rows.size() >= 3 && rows.size() < all, rows::toString);
+        rows.forEach(row -> assertTrue(row.contains("topic=orders"), row));
+    }
+
+    @Test
     void anAddressOpensItsExchange() {
         browser.open(folder, "index.html#response-2");
         awaitExplanation();

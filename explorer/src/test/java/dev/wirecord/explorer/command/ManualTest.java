@@ -91,7 +91,7 @@ class ManualTest {
     @Test
     void examplesHaveOptionsThatExist() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (Path page : List.of(README, PAGES, MANUAL, STORAGE)) {
+        for (Path page : List.of(README, PAGES, PAGES.resolveSibling("captures.md"), MANUAL, STORAGE)) {
             examples.addAll(Files.readAllLines(page).stream()
                     .filter(line -> line.startsWith(COMMAND))
                     .map(line -> line.replaceFirst(" [|>] .*", ""))
