@@ -121,7 +121,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Option(
             names = "--summary",
-            description = "Summarize a capture or recording: clients and their removed API versions, latency percentiles, and rebalances.")
+            description =
+                    "Summarize a capture or recording: clients and their removed API versions, latency percentiles, and rebalances.")
     private boolean summary;
 
     @Mixin
@@ -162,7 +163,15 @@ public final class ExplainCommand implements Callable<Integer> {
         if (stored.isPresent()) {
             ExplainMode.STORED.checkOptions(spec.commandLine());
             return storage.explain(
-                    stored.get(), filters.topics(), registry, topics, output, numbers(), conversation.hasTrees(), all, mostRecords());
+                    stored.get(),
+                    filters.topics(),
+                    registry,
+                    topics,
+                    output,
+                    numbers(),
+                    conversation.hasTrees(),
+                    all,
+                    mostRecords());
         }
         Optional<TrafficInput> traffic = input.traffic();
         if (traffic.isPresent()) {
@@ -199,10 +208,14 @@ public final class ExplainCommand implements Callable<Integer> {
     private int explainTraffic(TrafficInput traffic, ExplainMode mode, CodecRegistry registry, TopicMessages topics)
             throws IOException {
         TrafficExplainer explainer = new TrafficExplainer(
-                traffic, registry, conversation.selector(registry, topics, filters), spec.commandLine().getErr());
+                traffic,
+                registry,
+                conversation.selector(registry, topics, filters),
+                spec.commandLine().getErr());
         if (mode == ExplainMode.PAGE) {
             try (TimelinePages page = pages.open(registry, topics)) {
-                return explainer.writePage(page, pages.index(), spec.commandLine().getOut());
+                return explainer.writePage(
+                        page, pages.index(), spec.commandLine().getOut());
             }
         }
         return mode == ExplainMode.SUMMARY

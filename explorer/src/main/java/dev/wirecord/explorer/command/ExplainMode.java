@@ -62,12 +62,17 @@ enum ExplainMode {
                 .toList();
         for (String option : ignored) {
             if (STRICT.contains(option)) {
-                throw new ParameterException(command, option + " does not apply to " + subject
-                        + (this == PAGE ? ", whose page includes the summary" : "; it requires a capture or recording"));
+                throw new ParameterException(
+                        command,
+                        option + " does not apply to " + subject
+                                + (this == PAGE
+                                        ? ", whose page includes the summary"
+                                        : "; it requires a capture or recording"));
             }
         }
         for (String option : ignored) {
-            command.getErr().println("wirecord: warning: " + option + " does not apply to " + subject + " and is ignored");
+            command.getErr()
+                    .println("wirecord: warning: " + option + " does not apply to " + subject + " and is ignored");
         }
     }
 }

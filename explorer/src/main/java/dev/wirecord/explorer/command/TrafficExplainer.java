@@ -80,7 +80,12 @@ final class TrafficExplainer {
     /** Prints the summary, and returns the exit code. The text form includes the warnings, so they are not printed twice. */
     int summarize(OutputOptions output) throws IOException {
         Summarizer summarizer = new Summarizer(selector.decoders());
-        read(() -> true, () -> false, summarizer::add, summarizer::addHidden, output.isJson() ? this::warn : event -> {});
+        read(
+                () -> true,
+                () -> false,
+                summarizer::add,
+                summarizer::addHidden,
+                output.isJson() ? this::warn : event -> {});
         Summary summary = summarizer.finish(events, losses);
         if (output.isJson()) {
             output.print(SummaryJson.of(summary));
@@ -100,12 +105,17 @@ final class TrafficExplainer {
             err.println("No page was written.");
             return ExitCodes.WRONG;
         }
-        out.println(pages.size() + (pages.size() == 1 ? " request: " : " requests: ") + VisibleText.of(index.toString()));
+        out.println(
+                pages.size() + (pages.size() == 1 ? " request: " : " requests: ") + VisibleText.of(index.toString()));
         return exitCode();
     }
 
     private void read(
-            BooleanSupplier beforeRead, BooleanSupplier isStopped, Sink shown, Sink hidden, Consumer<ConnectionEvent> warner)
+            BooleanSupplier beforeRead,
+            BooleanSupplier isStopped,
+            Sink shown,
+            Sink hidden,
+            Consumer<ConnectionEvent> warner)
             throws IOException {
         Predicate<ConnectionEvent> listener = event -> {
             if (events.add(event)) {

@@ -47,7 +47,8 @@ final class ExchangeLine {
         apiWidth = endColumn(line, start, apiWidth);
         appendRight(line, Integer.toString(exchange.requestBytes()), SIZE_WIDTH).append(" -> ");
         if (exchange.responseBytes().isPresent()) {
-            appendRight(line, exchange.responseBytes().get().toString(), SIZE_WIDTH).append(" bytes");
+            appendRight(line, exchange.responseBytes().get().toString(), SIZE_WIDTH)
+                    .append(" bytes");
         } else {
             line.append(exchange.latency().isPresent() ? "      ? bytes" : "no response");
         }

@@ -83,7 +83,8 @@ public final class ExchangeText {
             response(exchange, decoder).ifPresent(tree -> appendMessage(text, "response", tree, decoder));
         } else if (!topics.isEmpty()) {
             Redactor redactor = inspector.decoders().of(exchange).redactor();
-            records.lines(exchange, redactor, each -> text.append(GAP).append(each).append('\n'));
+            records.lines(
+                    exchange, redactor, each -> text.append(GAP).append(each).append('\n'));
         }
     }
 

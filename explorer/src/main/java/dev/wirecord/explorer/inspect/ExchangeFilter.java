@@ -17,7 +17,8 @@ public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<Stri
     public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {
         return (apiKeys.isEmpty() || apiKeys.contains(exchange.apiKey()))
                 && (brokers.isEmpty() || matches(exchange.broker()))
-                && (topics.isEmpty() || topics.stream().map(inspector::resolveTopic).anyMatch(exchange.topics()::contains))
+                && (topics.isEmpty()
+                        || topics.stream().map(inspector::resolveTopic).anyMatch(exchange.topics()::contains))
                 && matchesGroups(exchange);
     }
 

@@ -70,7 +70,8 @@ public final class ExchangeInspector {
     public synchronized ExchangeDetails inspect(Exchange exchange, ExchangeOutcome outcome) {
         ApiDecoder decoder = decoders.of(exchange);
         // Names come from redacted frames: with a corrupt length, a string can extend into a secret.
-        Inspection inspection = new Inspection(exchange, decoder, decoder.redactor().request(exchange));
+        Inspection inspection =
+                new Inspection(exchange, decoder, decoder.redactor().request(exchange));
         inspection.run();
         ClientSoftware library = software.get(exchange.client());
         return new ExchangeDetails(
@@ -159,7 +160,8 @@ public final class ExchangeInspector {
                 names.addAll(decoder.entities().list(request));
                 int apiKey = exchange.id().apiKey();
                 if ((apiKey == ApiKeys.FETCH || apiKey == ApiKeys.SHARE_FETCH) && !decoder.isOlder()) {
-                    Object fetch = decoder.frames().decodeRequest(request.slice()).body();
+                    Object fetch =
+                            decoder.frames().decodeRequest(request.slice()).body();
                     sessions.apply(exchange.client(), fetch, names.rawTopics());
                 }
             } catch (KafkaCodecException e) {
@@ -198,8 +200,7 @@ public final class ExchangeInspector {
         }
 
         /** Adds the names of a valid or truncated message; reports any other as malformed and returns false. */
-        private boolean addPartial(
-                MessageTree tree, ByteBuffer frame, @Nullable EntityNames found, Problem malformed) {
+        private boolean addPartial(MessageTree tree, ByteBuffer frame, @Nullable EntityNames found, Problem malformed) {
             if (!tree.isSound() && !isTruncated(frame)) {
                 problems.add(malformed);
                 return false;
@@ -216,7 +217,8 @@ public final class ExchangeInspector {
         }
 
         private void readApiVersions(@Nullable ByteBuffer response) {
-            software.put(exchange.client(), ClientSoftware.in(request, exchange.id().apiVersion()));
+            software.put(
+                    exchange.client(), ClientSoftware.in(request, exchange.id().apiVersion()));
             if (response != null
                     && response.remaining() >= API_VERSIONS_ERROR + Short.BYTES
                     && response.getShort(response.position() + API_VERSIONS_ERROR)

@@ -50,8 +50,9 @@ final class CapturedRecords {
             records.add(next.get(), inspector);
         }
         if (records.skipped > 0) {
-            warnings.accept("Produce and Fetch requests whose records were not loaded, because a frame is missing, truncated"
-                    + " or malformed: " + records.skipped + ".");
+            warnings.accept(
+                    "Produce and Fetch requests whose records were not loaded, because a frame is missing, truncated"
+                            + " or malformed: " + records.skipped + ".");
         }
         return records.batches;
     }
@@ -61,7 +62,9 @@ final class CapturedRecords {
         ApiDecoder decoder = inspector.decoders().of(exchange);
         if (apiKey == ApiKeys.METADATA) {
             for (FieldValues topic : Fields.structs(decoder.response(exchange), "Topics")) {
-                if (topic.get("TopicId") instanceof UUID id && !id.equals(NO_ID) && topic.get("Name") instanceof String name) {
+                if (topic.get("TopicId") instanceof UUID id
+                        && !id.equals(NO_ID)
+                        && topic.get("Name") instanceof String name) {
                     names.put(id, name);
                 }
             }
@@ -80,7 +83,8 @@ final class CapturedRecords {
             if (exchange.id().apiKey() == ApiKeys.PRODUCE) {
                 addProduced(decoder.request(exchange), decoder.response(exchange));
             } else {
-                forEachPartition(decoder.response(exchange), "Responses", "Partitions", (key, data) -> add(key, data, -1));
+                forEachPartition(
+                        decoder.response(exchange), "Responses", "Partitions", (key, data) -> add(key, data, -1));
             }
             return true;
         } catch (KafkaCodecException e) {

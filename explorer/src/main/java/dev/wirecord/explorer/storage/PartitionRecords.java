@@ -53,7 +53,12 @@ record PartitionRecords(String topic, int partition, Records records) {
         List<PartitionRecords> found = new ArrayList<>();
         for (FieldValues topic : Fields.structs(message, topics)) {
             for (FieldValues data : Fields.structs(topic, partitions)) {
-                add(found, Fields.string(topic, topicName), new UUID(0, 0), Fields.partition(data), Fields.records(data));
+                add(
+                        found,
+                        Fields.string(topic, topicName),
+                        new UUID(0, 0),
+                        Fields.partition(data),
+                        Fields.records(data));
             }
         }
         return found;

@@ -94,7 +94,9 @@ final class ClassicGroupHistory extends GroupHistory {
         List<FieldValues> listed = Fields.structs(response, "Members");
         if (!listed.isEmpty()) {
             listed.forEach(member -> members.remove(memberId(member)));
-            if (latest != null && latest.generation() == generation && latest.duration().isEmpty()) {
+            if (latest != null
+                    && latest.generation() == generation
+                    && latest.duration().isEmpty()) {
                 latest.setMissingMembers(members);
             }
             members.clear();

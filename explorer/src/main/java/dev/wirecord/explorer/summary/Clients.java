@@ -83,7 +83,8 @@ final class Clients {
     List<Summary.Client> report() {
         return clients.entrySet().stream()
                 .map(client -> report(client.getKey(), client.getValue()))
-                .sorted(Comparator.comparing((Summary.Client client) -> client.removedVersions().isEmpty())
+                .sorted(Comparator.comparing((Summary.Client client) ->
+                                client.removedVersions().isEmpty())
                         .thenComparing(Summary.Client::clientId)
                         .thenComparing(Summary.Client::host)
                         .thenComparing(client -> client.software().text()))

@@ -32,7 +32,8 @@ final class Groups {
             if (histories.size() < MAX_GROUPS || histories.containsKey(key)) {
                 histories
                         .computeIfAbsent(
-                                key, any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory())
+                                key,
+                                any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory())
                         .add(details, decoder.request(exchange), decoder.response(exchange));
                 if (isSelected) {
                     selected.add(key.id());
@@ -62,7 +63,8 @@ final class Groups {
     List<Summary.Group> report() {
         return histories.entrySet().stream()
                 .filter(group -> selected.contains(group.getKey().id()))
-                .map(group -> group.getValue().report(group.getKey().id(), group.getKey().type()))
+                .map(group -> group.getValue()
+                        .report(group.getKey().id(), group.getKey().type()))
                 .sorted(Comparator.comparing(Summary.Group::id).thenComparing(Summary.Group::type))
                 .toList();
     }

@@ -13,6 +13,7 @@ final class Histogram {
 
     /** Rows are allocated on first use, because most latencies span only a few powers of two. */
     private final SortedMap<Integer, long[]> rows = new TreeMap<>();
+
     private long count;
     private long min = Long.MAX_VALUE;
     private long max;

@@ -45,7 +45,8 @@ final class Latencies {
         Summary.Category category = throttleMs > 0
                 ? Summary.Category.THROTTLED
                 : isLongPoll ? Summary.Category.LONG_POLL : Summary.Category.NORMAL;
-        Key key = new Key(category, details.api(), NameText.abbreviate(details.broker().address()));
+        Key key = new Key(
+                category, details.api(), NameText.abbreviate(details.broker().address()));
         if (series.size() >= MAX_SERIES && !series.containsKey(key)) {
             omitted++;
             return;

@@ -42,7 +42,8 @@ final class LongPolls {
             for (FieldValues partition : Fields.structs(topic, "Partitions")) {
                 Records records = Fields.records(partition);
                 bytes += records.sizeInBytes();
-                long end = Fields.number(partition, readsCommitted ? "LastStableOffset" : "HighWatermark", Long.MAX_VALUE);
+                long end =
+                        Fields.number(partition, readsCommitted ? "LastStableOffset" : "HighWatermark", Long.MAX_VALUE);
                 isCaughtUp &= records.isEmpty() || nextOffset(records) >= end;
             }
         }

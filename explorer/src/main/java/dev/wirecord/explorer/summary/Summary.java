@@ -52,7 +52,11 @@ public record Summary(
      * @param removedVersions the API versions it used that Kafka 4 no longer accepts
      */
     public record Client(
-            String clientId, String host, ClientSoftware software, long requests, List<RemovedVersion> removedVersions) {}
+            String clientId,
+            String host,
+            ClientSoftware software,
+            long requests,
+            List<RemovedVersion> removedVersions) {}
 
     /**
      * An API version that Kafka 4 no longer accepts.

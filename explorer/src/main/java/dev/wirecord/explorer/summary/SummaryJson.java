@@ -46,10 +46,13 @@ public final class SummaryJson {
                 .put("softwareName", emptyToNull(client.software().name()))
                 .put("softwareVersion", emptyToNull(client.software().version()))
                 .put("requests", client.requests());
-        addAll(json.putArray("removedVersions"), client.removedVersions(), (each, used) -> each.put("api", used.api())
-                .put("version", used.version())
-                .put("minVersion", used.minVersion() < 0 ? null : used.minVersion())
-                .put("requests", used.requests()));
+        addAll(
+                json.putArray("removedVersions"),
+                client.removedVersions(),
+                (each, used) -> each.put("api", used.api())
+                        .put("version", used.version())
+                        .put("minVersion", used.minVersion() < 0 ? null : used.minVersion())
+                        .put("requests", used.requests()));
     }
 
     private static void addLatency(ObjectNode json, Summary.Latency latency) {
@@ -72,7 +75,12 @@ public final class SummaryJson {
         Trigger trigger = rebalance.trigger();
         json.put("time", trigger.time().toString())
                 .put("generation", rebalance.generation() < 0 ? null : rebalance.generation())
-                .put("durationMs", rebalance.duration().map(time -> TimeUnit.MICROSECONDS.convert(time) / 1e3).orElse(null))
+                .put(
+                        "durationMs",
+                        rebalance
+                                .duration()
+                                .map(time -> TimeUnit.MICROSECONDS.convert(time) / 1e3)
+                                .orElse(null))
                 .put("cause", trigger.cause().name())
                 .put("request", trigger.api())
                 .put("client", trigger.client())

@@ -43,7 +43,12 @@ public final class SummaryTables {
                                 "Responses with a throttle time, which means that a quota was exceeded."),
                         tables.rebalances(),
                         counts("errors", "Errors", "Error", summary.errors(), UnaryOperator.identity()),
-                        counts("incomplete", "Incomplete exchanges", "Reason", summary.incomplete(), ConnectionEvent::words),
+                        counts(
+                                "incomplete",
+                                "Incomplete exchanges",
+                                "Reason",
+                                summary.incomplete(),
+                                ConnectionEvent::words),
                         tables.events())
                 .filter(table -> !table.rows().isEmpty())
                 .toList();
@@ -52,7 +57,8 @@ public final class SummaryTables {
     private SummaryTable clients() {
         List<List<String>> rows = new ArrayList<>();
         for (Summary.Client client : summary.clients()) {
-            String removed = client.removedVersions().stream().map(SummaryTables::text).collect(Collectors.joining("\n"));
+            String removed =
+                    client.removedVersions().stream().map(SummaryTables::text).collect(Collectors.joining("\n"));
             rows.add(List.of(
                     NameText.quoted(client.clientId()),
                     VisibleText.of(client.host()),
@@ -85,7 +91,9 @@ public final class SummaryTables {
             if (latency.category() == category) {
                 List<String> row = new ArrayList<>(List.of(
                         latency.api(),
-                        latency.broker().address().isEmpty() ? "unknown" : latency.broker().text(),
+                        latency.broker().address().isEmpty()
+                                ? "unknown"
+                                : latency.broker().text(),
                         count(latency.count()),
                         millis(latency.p50()),
                         millis(latency.p95()),
@@ -116,7 +124,10 @@ public final class SummaryTables {
                         name,
                         clock.of(rebalance.trigger().time()),
                         rebalance.generation() < 0 ? "-" : Integer.toString(rebalance.generation()),
-                        rebalance.duration().map(time -> millis(TimeUnit.MICROSECONDS.convert(time)) + " ms").orElse("-"),
+                        rebalance
+                                .duration()
+                                .map(time -> millis(TimeUnit.MICROSECONDS.convert(time)) + " ms")
+                                .orElse("-"),
                         text(rebalance)));
             }
         }

@@ -36,7 +36,9 @@ public final class SummaryText {
         }
         if (!summary.warnings().isEmpty()) {
             text.append('\n').append(heading.apply("Warnings")).append('\n');
-            summary.warnings().forEach(warning -> text.append(GAP).append(VisibleText.of(warning)).append('\n'));
+            summary.warnings()
+                    .forEach(warning ->
+                            text.append(GAP).append(VisibleText.of(warning)).append('\n'));
         }
         return text.toString();
     }
@@ -61,7 +63,8 @@ public final class SummaryText {
         rows.add(0, table.columns());
         int[] widths = new int[table.columns().size()];
         for (List<String> row : rows) {
-            Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length()));
+            Arrays.setAll(
+                    widths, column -> Math.max(widths[column], row.get(column).length()));
         }
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();
@@ -69,9 +72,10 @@ public final class SummaryText {
                 String cell = row.get(column);
                 String padding = " ".repeat(widths[column] - cell.length());
                 line.append(GAP);
-                line.append(table.numeric().contains(column)
-                        ? padding + cell
-                        : cell.replace("\n", "\n" + " ".repeat(line.length())) + padding);
+                line.append(
+                        table.numeric().contains(column)
+                                ? padding + cell
+                                : cell.replace("\n", "\n" + " ".repeat(line.length())) + padding);
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }

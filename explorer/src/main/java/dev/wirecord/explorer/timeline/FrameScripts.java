@@ -50,7 +50,8 @@ final class FrameScripts implements Closeable {
         }
         String responseText = response.isPresent() ? text(response.get()) : "null";
         String decoded = records.isEmpty() ? "" : "," + literal(records.getBytes(StandardCharsets.UTF_8));
-        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + responseText + decoded + "],\n");
+        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + responseText + decoded
+                + "],\n");
         return scripts + "-" + exchangesInScript++;
     }
 

@@ -62,6 +62,8 @@ public final class RowFilter {
 
     /** Returns the options, sorted by label. */
     public List<Choice> choices() {
-        return choices.values().stream().sorted(Comparator.comparing(Choice::label)).toList();
+        return choices.values().stream()
+                .sorted(Comparator.comparing(Choice::label))
+                .toList();
     }
 }

@@ -26,8 +26,8 @@ public record TimelineBar(int place, int height, int wrong, int first, String te
 
     /** Returns the bars for exchanges in the order of their requests, which are numbered from 1. */
     static List<TimelineBar> of(List<TimelineEntry> entries, Times times) {
-        Duration length =
-                Duration.between(times.beginning(), entries.get(entries.size() - 1).time());
+        Duration length = Duration.between(
+                times.beginning(), entries.get(entries.size() - 1).time());
         int[] counts = new int[COUNT];
         int[] failures = new int[COUNT];
         int[] firsts = new int[COUNT];

@@ -43,7 +43,8 @@ public final class TimelineConnection {
         while (!responses.isEmpty() && !responses.element().time().isAfter(entry.time())) {
             int request = responses.remove().request();
             // Brokers respond in order, so an earlier request without a response is no longer in flight.
-            responses.removeIf(other -> other.request() < request && other.time().equals(TimelineEntry.NEVER));
+            responses.removeIf(
+                    other -> other.request() < request && other.time().equals(TimelineEntry.NEVER));
         }
         if (entry.outcome() == Outcome.UNASKED) {
             return responses.size() + 1;

@@ -181,13 +181,17 @@ public final class TimelinePages implements Closeable {
         List<RowFilter> filters = List.of(brokers, topics, groups);
         filters.forEach(filter -> filter.warning().ifPresent(all::add));
         entries.sort(Comparator.comparing(TimelineEntry::time));
-        Timeline page = Timeline.of(entries, all.stream().map(VisibleText::of).toList(), withValues, ZoneId.systemDefault());
+        Timeline page =
+                Timeline.of(entries, all.stream().map(VisibleText::of).toList(), withValues, ZoneId.systemDefault());
         TimelineOverview overview = new TimelineOverview(
                 summary.totals(),
                 SummaryTables.of(summary),
                 filters,
                 entries.stream().map(TimelineEntry::labels).toList());
-        write(INDEX, Templates.render("timeline", Map.of("page", page, "overview", overview)).getBytes(StandardCharsets.UTF_8));
+        write(
+                INDEX,
+                Templates.render("timeline", Map.of("page", page, "overview", overview))
+                        .getBytes(StandardCharsets.UTF_8));
         write("assets/schemas.js", WrittenSchemas.script(registry).getBytes(StandardCharsets.UTF_8));
         for (Asset asset : ASSETS) {
             write(asset.path(), asset.bytes());

@@ -49,8 +49,8 @@ class CaptureListingTest {
     private Path directory;
 
     private void addTraffic() {
-        FetchRequestData forget = fetch(2)
-                .setForgottenTopicsData(List.of(new FetchRequestData.ForgottenTopic().setTopicId(ORDERS).setPartitions(List.of(0))));
+        FetchRequestData forget = fetch(2).setForgottenTopicsData(List.of(
+                new FetchRequestData.ForgottenTopic().setTopicId(ORDERS).setPartitions(List.of(0))));
         capture.connect("app", 2)
                 .call(1, 2, 12, new MetadataRequestData().setTopics(null), metadata())
                 .call(3, 4, 13, fetch(0, ORDERS, INVOICES), new FetchResponseData())
@@ -64,7 +64,9 @@ class CaptureListingTest {
         addTraffic();
 
         List<String> lines = capture.explain().out().lines().toList();
-        assertTrue(lines.get(2).matches(".* 192.0.2.2:9092 \\(node 7\\) +Fetch v13 .* topic=orders," + INVOICES), lines.get(2));
+        assertTrue(
+                lines.get(2).matches(".* 192.0.2.2:9092 \\(node 7\\) +Fetch v13 .* topic=orders," + INVOICES),
+                lines.get(2));
         assertTrue(lines.get(4).matches(".* 192.0.2.3:9092 +Heartbeat v4 .* 2.0 ms  group=billing"), lines.get(4));
         String both = "[\"orders\",\"" + INVOICES + "\"]";
         assertEquals(List.of("[]", both, both, "[\"" + INVOICES + "\"]", "[]"), capture.column("topics"));
@@ -93,10 +95,14 @@ class CaptureListingTest {
     @Test
     void undecodableFramesAndMissingResponsesAreMarked() throws IOException {
         capture.connect("app", 2)
-                .request(1, 12, 0, HEARTBEAT_V0).response(2, "00")
-                .request(3, 12, 0, "0009").response(4, "0000")
-                .request(5, 12, 19, "00").response(6, "00")
-                .request(7, 900, 0, "00").response(8, "00")
+                .request(1, 12, 0, HEARTBEAT_V0)
+                .response(2, "00")
+                .request(3, 12, 0, "0009")
+                .response(4, "0000")
+                .request(5, 12, 19, "00")
+                .response(6, "00")
+                .request(7, 900, 0, "00")
+                .response(8, "00")
                 .request(9, 12, 0, HEARTBEAT_V0)
                 .send(10, false, TestCapture.RESET);
         capture.connect("app", 2).request(11, 12, 0, HEARTBEAT_V0);
@@ -108,11 +114,19 @@ class CaptureListingTest {
                 "[connection reset by the broker]",
                 "[in flight at the end of the capture]");
 
-        assertEquals(marks, capture.explain().out().lines().map(line -> line.substring(line.indexOf('['))).toList());
+        assertEquals(
+                marks,
+                capture.explain()
+                        .out()
+                        .lines()
+                        .map(line -> line.substring(line.indexOf('[')))
+                        .toList());
         assertEquals(
                 "[MALFORMED_RESPONSE] [MALFORMED_REQUEST] [UNKNOWN_VERSION] [UNKNOWN_API] [] []",
                 String.join(" ", capture.column("problems", "--trees")).replace("\"", ""));
-        assertEquals(List.of("\"RESET_BY_BROKER\"", "\"END_OF_CAPTURE\""), capture.column("outcome").subList(4, 6));
+        assertEquals(
+                List.of("\"RESET_BY_BROKER\"", "\"END_OF_CAPTURE\""),
+                capture.column("outcome").subList(4, 6));
         capture.explain("--site", directory.toString());
         String page = Files.readString(directory.resolve("index.html"));
         marks.forEach(mark -> assertTrue(page.contains(mark), mark));
@@ -122,31 +136,56 @@ class CaptureListingTest {
     void truncatedFramesKeepTheirWireSizeNamesAndErrors() {
         FetchResponseData response = fetched(0, 1).setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
         capture.connect("app", 2)
-                .request(1, 0, 2, produceV2(new SimpleRecord(1, new byte[500]))).response(2, PRODUCED_V2.formatted(0))
+                .request(1, 0, 2, produceV2(new SimpleRecord(1, new byte[500])))
+                .response(2, PRODUCED_V2.formatted(0))
                 .call(3, 4, 13, fetch(0, ORDERS), response);
 
-        List<JsonNode> lines = Run.withInput(capture.bytes(200, 0, 10), "explain", "--json").expect(0).out().lines().map(JsonTexts::parse).toList();
+        List<JsonNode> lines = Run.withInput(capture.bytes(200, 0, 10), "explain", "--json")
+                .expect(0)
+                .out()
+                .lines()
+                .map(JsonTexts::parse)
+                .toList();
 
         assertEquals("[\"TRUNCATED_REQUEST\"]", lines.get(0).get("problems").toString());
         assertEquals("[\"orders\"]", lines.get(0).get("topics").toString());
-        assertEquals(capture.column("requestBytes").get(0), lines.get(0).get("requestBytes").toString());
+        assertEquals(
+                capture.column("requestBytes").get(0),
+                lines.get(0).get("requestBytes").toString());
         assertEquals("[\"TRUNCATED_RESPONSE\"]", lines.get(1).get("problems").toString());
-        assertEquals("[\"FETCH_SESSION_ID_NOT_FOUND\"]", lines.get(1).get("errors").toString());
-        assertEquals(capture.column("responseBytes").get(1), lines.get(1).get("responseBytes").toString());
+        assertEquals(
+                "[\"FETCH_SESSION_ID_NOT_FOUND\"]", lines.get(1).get("errors").toString());
+        assertEquals(
+                capture.column("responseBytes").get(1),
+                lines.get(1).get("responseBytes").toString());
     }
 
     @Test
     void eventsGoToStandardErrorUpToALimit() throws IOException {
-        capture.connect("app", 2).request(1, 12, 0, HEARTBEAT_V0).response(2, "0000").response(3, 77, "0000");
+        capture.connect("app", 2)
+                .request(1, 12, 0, HEARTBEAT_V0)
+                .response(2, "0000")
+                .response(3, 77, "0000");
         IntStream.range(10, 25).forEach(millis -> capture.refuse(millis, 3));
 
         Run run = capture.explain("--json");
 
         assertEquals(1, run.out().lines().count());
-        assertEquals(11, run.err().lines().filter(line -> line.startsWith("wirecord: warning: ")).count(), run.err());
+        assertEquals(
+                11,
+                run.err()
+                        .lines()
+                        .filter(line -> line.startsWith("wirecord: warning: "))
+                        .count(),
+                run.err());
         assertTrue(run.err().contains("correlation id 77"), run.err());
         assertTrue(run.err().contains("connection refused: 15 in total, of which the first 10 are listed"), run.err());
-        assertEquals(15, capture.explain("--summary", "--json").json().at("/eventCounts/CONNECTION_REFUSED").asInt());
+        assertEquals(
+                15,
+                capture.explain("--summary", "--json")
+                        .json()
+                        .at("/eventCounts/CONNECTION_REFUSED")
+                        .asInt());
         capture.explain("--site", directory.toString());
         assertTrue(Files.readString(directory.resolve("index.html")).contains("connection refused: 15 in total"));
     }
@@ -155,15 +194,21 @@ class CaptureListingTest {
     void removedVersionsAreDecodedAndRedacted() throws IOException {
         SimpleRecord record = new SimpleRecord(1, "seventeen".getBytes(UTF_8), "two apples".getBytes(UTF_8));
         capture.connect("old", 2)
-                .request(1, 0, 2, produceV2(record)).response(2, PRODUCED_V2.formatted(6))
+                .request(1, 0, 2, produceV2(record))
+                .response(2, PRODUCED_V2.formatted(6))
                 // CreateTopics v0 of "t" with the config "password" set to "hush".
-                .request(3, 19, 0, "00000001 000174 00000001 0001 00000000 00000001 0008 70617373776f7264 0004 68757368 00000000")
+                .request(
+                        3,
+                        19,
+                        0,
+                        "00000001 000174 00000001 0001 00000000 00000001 0008 70617373776f7264 0004 68757368 00000000")
                 .response(4, "00000001 000174 0000");
 
         String trees = capture.explain("--trees").out();
         assertTrue(trees.contains("topic=orders  NOT_LEADER_OR_FOLLOWER\n") && trees.contains("two apples"), trees);
         assertTrue(trees.contains("topic=t\n") && trees.contains("password") && !trees.contains("hush"), trees);
-        String records = capture.explain("--value", "orders=ConsumerProtocolAssignment").out();
+        String records =
+                capture.explain("--value", "orders=ConsumerProtocolAssignment").out();
         assertTrue(records.contains("orders-0:") && records.contains("seventeen"), records);
         capture.explain("--site", directory.toString(), "--without-values");
         String frames = frames();
@@ -181,7 +226,9 @@ class CaptureListingTest {
 
         try (RunningCommand mock = RunningCommand.start("mock", "--port", "0", "--load", file.toString())) {
             assertEquals("2", mock.await("Loaded (\\d+)"));
-            assertTrue(mock.err().contains("not loaded, because a frame is missing, truncated or malformed: 1."), mock.err());
+            assertTrue(
+                    mock.err().contains("not loaded, because a frame is missing, truncated or malformed: 1."),
+                    mock.err());
         }
     }
 
@@ -190,7 +237,8 @@ class CaptureListingTest {
     void truncatedSecretsStayHidden(int snapLength) throws IOException {
         byte[] token = ("\0al\0" + "hush".repeat(40)).getBytes(UTF_8);
         capture.connect("app", 2)
-                .request(1, 18, 0, "").response(2, "0000 00000000")
+                .request(1, 18, 0, "")
+                .response(2, "0000 00000000")
                 .request(3, 2, new SaslAuthenticateRequestData().setAuthBytes(token));
         byte[] file = capture.bytes(snapLength, 0, 10);
 
@@ -204,9 +252,14 @@ class CaptureListingTest {
     @Test
     void namesStayText() throws IOException {
         String text = "\u001b[2J\n\u202e\"><img src=x>";
-        LeaveGroupRequestData.MemberIdentity member = new LeaveGroupRequestData.MemberIdentity().setMemberId(text).setReason(text);
+        LeaveGroupRequestData.MemberIdentity member =
+                new LeaveGroupRequestData.MemberIdentity().setMemberId(text).setReason(text);
         capture.connect(text, 2)
-                .request(1, 12, new MetadataRequestData().setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(text))))
+                .request(
+                        1,
+                        12,
+                        new MetadataRequestData()
+                                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(text))))
                 .request(2, 5, new LeaveGroupRequestData().setGroupId(text).setMembers(List.of(member)));
         capture.explain("--site", directory.toString());
         String page = Files.readString(directory.resolve("index.html"));
@@ -215,7 +268,12 @@ class CaptureListingTest {
         assertTrue(capture.explain().out().contains("topic=" + escaped));
         assertTrue(capture.explain("--summary").out().contains("reason: " + escaped));
         assertTrue(page.contains("&lt;img") && !page.contains("<img"));
-        for (String output : List.of(page, capture.explain().out(), capture.explain("--json").out(), capture.explain("--summary").out(), capture.explain("--summary", "--json").out())) {
+        for (String output : List.of(
+                page,
+                capture.explain().out(),
+                capture.explain("--json").out(),
+                capture.explain("--summary").out(),
+                capture.explain("--summary", "--json").out())) {
             assertFalse(output.contains("\u001b") || output.contains("\u202e"), output);
         }
     }
@@ -223,8 +281,10 @@ class CaptureListingTest {
     @Test
     void rotatedFilesAreOneCaptureInAnyOrder() throws IOException {
         addTraffic();
-        String early = Files.write(directory.resolve("c.pcap2"), capture.bytes(9_999, 0, 6)).toString();
-        String late = Files.write(directory.resolve("c.pcap10"), capture.bytes(9_999, 6, 99)).toString();
+        String early = Files.write(directory.resolve("c.pcap2"), capture.bytes(9_999, 0, 6))
+                .toString();
+        String late = Files.write(directory.resolve("c.pcap10"), capture.bytes(9_999, 6, 99))
+                .toString();
         String empty = Files.createFile(directory.resolve("c.pcap11")).toString();
 
         assertEquals(capture.explain(), Run.of("explain", late, empty, early));

@@ -404,8 +404,9 @@ class ExplainCommandTest {
 
         assertTrue(
                 run.out()
-                        .endsWith(".250  10.0.0.1:50000 \"test\"  10.0.0.2:9092  Heartbeat v0       28 ->      10 bytes      1.5 ms"
-                                + "  group=g  REBALANCE_IN_PROGRESS\n"),
+                        .endsWith(
+                                ".250  10.0.0.1:50000 \"test\"  10.0.0.2:9092  Heartbeat v0       28 ->      10 bytes      1.5 ms"
+                                        + "  group=g  REBALANCE_IN_PROGRESS\n"),
                 run.out());
         assertEquals(run, Run.withInput(capture, "explain").expect(0));
         assertEquals(run, Run.of("explain", file.toString()).expect(0));

@@ -34,7 +34,19 @@ import picocli.CommandLine.Model.OptionSpec;
 class ExplainModeTest {
 
     private static final String REQUEST = "0000000e 0012 0000 00000007 0004 74657374";
-    private static final Map<String, String> VALUES = Map.of("--api", "Heartbeat", "--only", "Heartbeat", "--key", "t=ConsumerProtocolAssignment", "--value", "t=ConsumerProtocolAssignment", "--color", "never", "--topic", "t");
+    private static final Map<String, String> VALUES = Map.of(
+            "--api",
+            "Heartbeat",
+            "--only",
+            "Heartbeat",
+            "--key",
+            "t=ConsumerProtocolAssignment",
+            "--value",
+            "t=ConsumerProtocolAssignment",
+            "--color",
+            "never",
+            "--topic",
+            "t");
 
     @TempDir
     private Path directory;
@@ -45,7 +57,9 @@ class ExplainModeTest {
 
     @Test
     void theTableCoversEveryOption() {
-        assertEquals(explain().options().stream().map(OptionSpec::longestName).collect(Collectors.toSet()), ExplainMode.OPTIONS.keySet());
+        assertEquals(
+                explain().options().stream().map(OptionSpec::longestName).collect(Collectors.toSet()),
+                ExplainMode.OPTIONS.keySet());
     }
 
     @ParameterizedTest
@@ -63,17 +77,21 @@ class ExplainModeTest {
             List<String> arguments = new ArrayList<>(base);
             arguments.add(option.arity().max() == 0 ? name : name + "=" + VALUES.getOrDefault(name, "1"));
             Run run = Run.of(arguments.toArray(String[]::new));
-            if (Set.of("--broker", "--group", "--summary", "--site", "--without-values").contains(name)) {
+            if (Set.of("--broker", "--group", "--summary", "--site", "--without-values")
+                    .contains(name)) {
                 assertTrue(run.expect(2).err().startsWith("wirecord: " + name + " "), run.err());
             } else {
-                assertTrue(run.expect(0).err().startsWith("wirecord: warning: " + name + " does not apply to "), run.err());
+                assertTrue(
+                        run.expect(0).err().startsWith("wirecord: warning: " + name + " does not apply to "),
+                        run.err());
                 assertEquals(plain.out(), run.out(), name);
             }
         }
     }
 
     private List<String> arguments(ExplainMode mode) throws IOException {
-        String capture = Files.write(directory.resolve("c.pcap"), heartbeats().bytes()).toString();
+        String capture =
+                Files.write(directory.resolve("c.pcap"), heartbeats().bytes()).toString();
         return switch (mode) {
             case BYTES -> List.of("explain", REQUEST);
             case STORED -> List.of("explain", segment(1).toString());
@@ -92,7 +110,8 @@ class ExplainModeTest {
     private Path segment(int batches) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int offset = 0; offset < batches; offset++) {
-            ByteBuffer batch = MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(1, new byte[1])).buffer();
+            ByteBuffer batch = MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(1, new byte[1]))
+                    .buffer();
             byte[] copy = new byte[batch.remaining()];
             batch.get(copy);
             bytes.writeBytes(copy);
@@ -140,14 +159,20 @@ class ExplainModeTest {
 
     private static Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Wirecord.class.getName()));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Wirecord.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).start();
     }
 
     private static void readOneLineAndClose(Process process, String expected) throws Exception {
         BufferedReader out = process.inputReader(UTF_8);
-        String line = CompletableFuture.supplyAsync(() -> out.lines().findFirst().orElse("")).get(60, TimeUnit.SECONDS);
+        String line = CompletableFuture.supplyAsync(
+                        () -> out.lines().findFirst().orElse(""))
+                .get(60, TimeUnit.SECONDS);
         out.close();
         assertTrue(line.contains(expected), line);
     }

@@ -62,7 +62,9 @@ class ProxyCommandTest {
 
         List<String> lines = command.lines(3);
         lines.forEach(line -> assertTrue(LINE.matcher(line).matches(), line));
-        assertTrue(lines.get(0).contains(" \"my\\u001b[31mclient\\u202e\"  " + server.address() + "  ApiVersions v"), lines.get(0));
+        assertTrue(
+                lines.get(0).contains(" \"my\\u001b[31mclient\\u202e\"  " + server.address() + "  ApiVersions v"),
+                lines.get(0));
         assertTrue(lines.get(1).contains("  Heartbeat v4 "), lines.get(1));
         assertTrue(lines.get(2).endsWith(" ms  group=readers  REBALANCE_IN_PROGRESS"), lines.get(2));
     }

@@ -27,7 +27,8 @@ class SummaryOfClientsTest {
     void joinsAndLeavesAreTheTriggers(String protocol, @TempDir Path directory) throws Exception {
         String recording = directory.resolve("traffic.wirecord").toString();
         try (MockBroker kafka = MockBroker.builder().partitions(2).start();
-                RunningCommand proxy = RunningCommand.start("proxy", kafka.address(), "-p", "0", "--record", recording, "--topic", "orders")) {
+                RunningCommand proxy = RunningCommand.start(
+                        "proxy", kafka.address(), "-p", "0", "--record", recording, "--topic", "orders")) {
             kafka.topic("orders").add(0, "17", "two apples");
             String address = proxy.await("start at (\\S+)");
             try (KafkaConsumer<String, String> first = consumer(address, "first", protocol)) {
@@ -41,7 +42,8 @@ class SummaryOfClientsTest {
             proxy.lines(1).forEach(line -> assertTrue(line.contains("topic=orders"), line));
         }
 
-        JsonNode summary = Run.of("explain", "--summary", "--json", recording).expect(0).json();
+        JsonNode summary =
+                Run.of("explain", "--summary", "--json", recording).expect(0).json();
 
         assertEquals(List.of("billing " + protocol), rows(summary.get("groups"), "group", "type"));
         assertEquals(
@@ -56,11 +58,21 @@ class SummaryOfClientsTest {
 
     private static KafkaConsumer<String, String> consumer(String address, String clientId, String protocol) {
         Map<String, Object> configs = new HashMap<>(Map.of(
-                "bootstrap.servers", address, "client.id", clientId, "group.id", "billing", "group.protocol", protocol, "fetch.max.wait.ms", 50));
+                "bootstrap.servers",
+                address,
+                "client.id",
+                clientId,
+                "group.id",
+                "billing",
+                "group.protocol",
+                protocol,
+                "fetch.max.wait.ms",
+                50));
         if (protocol.equals("classic")) {
             configs.put("heartbeat.interval.ms", 100);
         }
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of("orders"));
         return consumer;
     }
@@ -76,6 +88,7 @@ class SummaryOfClientsTest {
 
     private static boolean hasFetched(KafkaConsumer<String, String> consumer) {
         return consumer.metrics().entrySet().stream()
-                .anyMatch(metric -> metric.getKey().name().equals("fetch-total") && (double) metric.getValue().metricValue() > 1);
+                .anyMatch(metric -> metric.getKey().name().equals("fetch-total")
+                        && (double) metric.getValue().metricValue() > 1);
     }
 }

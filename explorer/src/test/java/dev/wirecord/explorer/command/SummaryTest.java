@@ -38,19 +38,25 @@ class SummaryTest {
     private final TestCapture capture = new TestCapture();
 
     private JsonNode summary(String... filters) {
-        return capture.explain(Stream.concat(Stream.of("--summary", "--json"), Stream.of(filters)).toArray(String[]::new)).json();
+        return capture.explain(Stream.concat(Stream.of("--summary", "--json"), Stream.of(filters))
+                        .toArray(String[]::new))
+                .json();
     }
 
     @Test
     void clientsHaveTheirSoftwareAndRemovedVersions() {
-        ApiVersionsRequestData versions = new ApiVersionsRequestData().setClientSoftwareName("librdkafka").setClientSoftwareVersion("1.9.2");
+        ApiVersionsRequestData versions =
+                new ApiVersionsRequestData().setClientSoftwareName("librdkafka").setClientSoftwareVersion("1.9.2");
         capture.connect("app", 2)
                 .call(1, 2, 3, versions, new ApiVersionsResponseData())
                 .call(3, 4, 0, heartbeat("g", "m", 1), heartbeatResponse(Errors.NONE));
         capture.connect("old", 2)
-                .request(1, 0, 2, produceV2()).response(2, PRODUCED_V2.formatted(0))
-                .request(3, 0, 3, "ffff" + produceV2()).response(4, PRODUCED_V2.formatted(0))
-                .request(5, 7, 1, "00000001").response(6, "0000 00000000");
+                .request(1, 0, 2, produceV2())
+                .response(2, PRODUCED_V2.formatted(0))
+                .request(3, 0, 3, "ffff" + produceV2())
+                .response(4, PRODUCED_V2.formatted(0))
+                .request(5, 7, 1, "00000001")
+                .response(6, "0000 00000000");
 
         JsonNode clients = summary().get("clients");
 
@@ -70,7 +76,8 @@ class SummaryTest {
         TestCapture.Connection connection = capture.connect("app", 2);
         long[] latencies = new Random(1).longs(1_000, 0, 150).map(n -> n * n).toArray();
         for (int i = 0; i < latencies.length; i++) {
-            connection.call(i * 30_000L, i * 30_000L + latencies[i], 4, heartbeat("g", "m", 1), heartbeatResponse(Errors.NONE));
+            connection.call(
+                    i * 30_000L, i * 30_000L + latencies[i], 4, heartbeat("g", "m", 1), heartbeatResponse(Errors.NONE));
         }
         Arrays.sort(latencies);
 
@@ -95,7 +102,11 @@ class SummaryTest {
         capture.connect("app", 3).call(0, 9, 13, fetch(0, ORDERS).setMaxWaitMs(0), new FetchResponseData());
 
         assertEquals(
-                List.of("NORMAL 192.0.2.2:9092 2 4.0 0", "NORMAL 192.0.2.3:9092 1 9.0 0", "LONG_POLL 192.0.2.2:9092 2 500.0 0", "THROTTLED 192.0.2.2:9092 1 7.0 250"),
+                List.of(
+                        "NORMAL 192.0.2.2:9092 2 4.0 0",
+                        "NORMAL 192.0.2.3:9092 1 9.0 0",
+                        "LONG_POLL 192.0.2.2:9092 2 500.0 0",
+                        "THROTTLED 192.0.2.2:9092 1 7.0 250"),
                 rows(summary().get("latencies"), "category", "broker", "count", "maxMs", "maxThrottleMs"));
         assertEquals(1, summary("--broker", "192.0.2.3").get("latencies").size());
     }
@@ -112,28 +123,54 @@ class SummaryTest {
         }
 
         Member requestId(long at) {
-            connection.call(at, at + 1, 9, new JoinGroupRequestData().setGroupId("g"),
-                    new JoinGroupResponseData().setErrorCode(Errors.MEMBER_ID_REQUIRED.code()).setMemberId(id));
+            connection.call(
+                    at,
+                    at + 1,
+                    9,
+                    new JoinGroupRequestData().setGroupId("g"),
+                    new JoinGroupResponseData()
+                            .setErrorCode(Errors.MEMBER_ID_REQUIRED.code())
+                            .setMemberId(id));
             return this;
         }
 
         Member join(long from, long to, int generation, String reason, String... members) {
-            JoinGroupResponseData response = new JoinGroupResponseData().setGenerationId(generation).setMemberId(id);
-            Stream.of(members).forEach(member -> response.members().add(new JoinGroupResponseData.JoinGroupResponseMember().setMemberId(member)));
-            SyncGroupRequestData sync = new SyncGroupRequestData().setGroupId("g").setMemberId(id).setGenerationId(generation);
-            connection.call(from, to, 9, new JoinGroupRequestData().setGroupId("g").setMemberId(id).setReason(reason), response)
+            JoinGroupResponseData response =
+                    new JoinGroupResponseData().setGenerationId(generation).setMemberId(id);
+            Stream.of(members)
+                    .forEach(member -> response.members()
+                            .add(new JoinGroupResponseData.JoinGroupResponseMember().setMemberId(member)));
+            SyncGroupRequestData sync =
+                    new SyncGroupRequestData().setGroupId("g").setMemberId(id).setGenerationId(generation);
+            connection
+                    .call(
+                            from,
+                            to,
+                            9,
+                            new JoinGroupRequestData()
+                                    .setGroupId("g")
+                                    .setMemberId(id)
+                                    .setReason(reason),
+                            response)
                     .call(to + 2, to + 10, 5, sync, new SyncGroupResponseData());
             return this;
         }
 
         Member learnOfRebalance(long at, int generation) {
-            connection.call(at - 1, at, 4, heartbeat("g", id, generation), heartbeatResponse(Errors.REBALANCE_IN_PROGRESS));
+            connection.call(
+                    at - 1, at, 4, heartbeat("g", id, generation), heartbeatResponse(Errors.REBALANCE_IN_PROGRESS));
             return this;
         }
 
         void leave(long at, String reason) {
-            LeaveGroupRequestData.MemberIdentity member = new LeaveGroupRequestData.MemberIdentity().setMemberId(id).setReason(reason);
-            connection.call(at, at + 1, 5, new LeaveGroupRequestData().setGroupId("g").setMembers(List.of(member)), new LeaveGroupResponseData());
+            LeaveGroupRequestData.MemberIdentity member =
+                    new LeaveGroupRequestData.MemberIdentity().setMemberId(id).setReason(reason);
+            connection.call(
+                    at,
+                    at + 1,
+                    5,
+                    new LeaveGroupRequestData().setGroupId("g").setMembers(List.of(member)),
+                    new LeaveGroupResponseData());
         }
     }
 
@@ -147,7 +184,9 @@ class SummaryTest {
         b.join(1_500, 1_501, 2, "again").join(2_000, 2_300, 3, "subscription changed");
         a.learnOfRebalance(2_100, 2).join(2_200, 2_300, 3, "already rebalancing", "a", "b");
         // The session of b expires.
-        a.learnOfRebalance(50_000, 3).join(50_100, 50_200, 4, "already rebalancing", "a").leave(60_000, "closing");
+        a.learnOfRebalance(50_000, 3)
+                .join(50_100, 50_200, 4, "already rebalancing", "a")
+                .leave(60_000, "closing");
         new Member("c").requestId(69_000).join(70_000, 70_100, 6, "has an id", "c");
 
         List<String> expected = List.of(
@@ -159,15 +198,24 @@ class SummaryTest {
                 "6 MEMBER_JOINED JoinGroup v9 c null 110.0");
         for (JsonNode summary : List.of(summary(), summary("--only", "Heartbeat"))) {
             JsonNode rebalances = summary.at("/groups/0/rebalances");
-            assertEquals(expected, rows(rebalances, "generation", "cause", "request", "clientId", "reason", "durationMs"));
+            assertEquals(
+                    expected, rows(rebalances, "generation", "cause", "request", "clientId", "reason", "durationMs"));
             assertEquals("[\"b\"]", rebalances.at("/3/missingMembers").toString());
         }
         assertEquals(0, summary("--group", "other").get("groups").size());
     }
 
-    private static void consumerHeartbeat(TestCapture.Connection member, long at, String id, int sent, int received, String... topics) {
-        member.call(at, at + 1, 1,
-                new ConsumerGroupHeartbeatRequestData().setGroupId("g").setMemberId(id).setMemberEpoch(sent).setSubscribedTopicNames(topics.length == 0 ? null : List.of(topics)),
+    private static void consumerHeartbeat(
+            TestCapture.Connection member, long at, String id, int sent, int received, String... topics) {
+        member.call(
+                at,
+                at + 1,
+                1,
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId(id)
+                        .setMemberEpoch(sent)
+                        .setSubscribedTopicNames(topics.length == 0 ? null : List.of(topics)),
                 new ConsumerGroupHeartbeatResponseData().setMemberId(id).setMemberEpoch(received));
     }
 
@@ -185,13 +233,22 @@ class SummaryTest {
         consumerHeartbeat(a, 700, "a", 7, 8);
         consumerHeartbeat(a, 800, "a", 8, 9);
         consumerHeartbeat(a, 900, "a", -2, -2);
-        a.call(1_000, 1_002, 1, new ShareGroupHeartbeatRequestData().setGroupId("s").setMemberId("a"), new ShareGroupHeartbeatResponseData().setMemberEpoch(1));
+        a.call(
+                1_000,
+                1_002,
+                1,
+                new ShareGroupHeartbeatRequestData().setGroupId("s").setMemberId("a"),
+                new ShareGroupHeartbeatResponseData().setMemberEpoch(1));
 
         JsonNode groups = summary().get("groups");
 
         assertEquals(List.of("g consumer 4", "s share 1"), rows(groups, "group", "type", "rebalanceCount"));
         assertEquals(
-                List.of("6 MEMBER_JOINED b 101.0", "7 SUBSCRIPTION_CHANGED b 101.0", "8 MEMBER_LEFT b 101.0", "9 NOT_VISIBLE a 0.0"),
+                List.of(
+                        "6 MEMBER_JOINED b 101.0",
+                        "7 SUBSCRIPTION_CHANGED b 101.0",
+                        "8 MEMBER_LEFT b 101.0",
+                        "9 NOT_VISIBLE a 0.0"),
                 rows(groups.at("/0/rebalances"), "generation", "cause", "memberId", "durationMs"));
     }
 
@@ -202,7 +259,8 @@ class SummaryTest {
             consumerHeartbeat(member, epoch * 2L, "a", epoch, epoch + 1);
         }
         for (int i = 0; i < 1_004; i++) {
-            capture.connect("client-" + i, 2).call(200, 201, 4, heartbeat("group-" + i, "m", 1), heartbeatResponse(Errors.NONE));
+            capture.connect("client-" + i, 2)
+                    .call(200, 201, 4, heartbeat("group-" + i, "m", 1), heartbeatResponse(Errors.NONE));
         }
         capture.connect("old", 2).request(300, 0, 2, produceV2());
 
@@ -211,8 +269,10 @@ class SummaryTest {
         assertEquals(60, summary.at("/groups/0/rebalanceCount").asInt());
         assertEquals(50, summary.at("/groups/0/rebalances").size());
         assertEquals("old", summary.at("/clients/0/clientId").asText());
-        assertTrue(summary.get("warnings").toString().contains("limited to 1,000 clients; requests of further ones: 5."));
-        assertTrue(summary.get("warnings").toString().contains("limited to 1,000 groups; requests of further ones: 5."));
+        assertTrue(
+                summary.get("warnings").toString().contains("limited to 1,000 clients; requests of further ones: 5."));
+        assertTrue(
+                summary.get("warnings").toString().contains("limited to 1,000 groups; requests of further ones: 5."));
         assertEquals(1, summary("--group", "group-1003").get("groups").size());
     }
 }

@@ -89,7 +89,10 @@ final class TestCapture {
 
         Connection response(long millis, int id, String hex) {
             byte[] body = HexFormat.of().parseHex(hex.replace(" ", ""));
-            return frame(millis, false, ByteBuffer.allocate(4 + body.length).putInt(id).put(body).flip());
+            return frame(
+                    millis,
+                    false,
+                    ByteBuffer.allocate(4 + body.length).putInt(id).put(body).flip());
         }
 
         private RequestHeaderData header(short apiKey, int version) {
@@ -113,7 +116,10 @@ final class TestCapture {
             packet.putInt(0x45000000 + packet.capacity()).putInt(0x4000).putInt(0x40060000);
             packet.putInt(hosts[side]).putInt(hosts[1 - side]);
             packet.putShort((short) ports[side]).putShort((short) ports[1 - side]);
-            packet.putInt(sequence[side]).putInt(sequence[1 - side]).putInt(0x5000ffff | flags << 16).putInt(0);
+            packet.putInt(sequence[side])
+                    .putInt(sequence[1 - side])
+                    .putInt(0x5000ffff | flags << 16)
+                    .putInt(0);
             packets.add(new Packet(millis, packet.put(payload).array()));
             sequence[side] += payload.length + ((flags & SYN) == 0 ? 0 : 1);
             return this;
@@ -147,20 +153,27 @@ final class TestCapture {
     }
 
     Run explain(String... options) {
-        return Run.withInput(bytes(), Stream.concat(Stream.of("explain"), Stream.of(options)).toArray(String[]::new))
+        return Run.withInput(
+                        bytes(),
+                        Stream.concat(Stream.of("explain"), Stream.of(options)).toArray(String[]::new))
                 .expect(0);
     }
 
     /** Returns a member of each line of {@code explain --json}, as JSON text. */
     List<String> column(String member, String... options) {
         String[] all = Stream.concat(Stream.of("--json"), Stream.of(options)).toArray(String[]::new);
-        return explain(all).out().lines().map(line -> JsonTexts.parse(line).path(member).toString()).toList();
+        return explain(all)
+                .out()
+                .lines()
+                .map(line -> JsonTexts.parse(line).path(member).toString())
+                .toList();
     }
 
     /** Returns the given members of each element of an array, separated by spaces. */
     static List<String> rows(JsonNode array, String... members) {
         List<String> rows = new ArrayList<>();
-        array.forEach(row -> rows.add(Stream.of(members).map(name -> row.get(name).asText()).collect(Collectors.joining(" "))));
+        array.forEach(row ->
+                rows.add(Stream.of(members).map(name -> row.get(name).asText()).collect(Collectors.joining(" "))));
         return rows;
     }
 }

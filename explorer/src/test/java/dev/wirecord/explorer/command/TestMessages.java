@@ -38,15 +38,26 @@ final class TestMessages {
     /** Advertises node 7 at 192.0.2.2:9092 and the topic "orders". */
     static MetadataResponseData metadata() {
         MetadataResponseData metadata = new MetadataResponseData();
-        metadata.brokers().add(new MetadataResponseData.MetadataResponseBroker().setNodeId(7).setHost("192.0.2.2").setPort(9092));
-        metadata.topics().add(new MetadataResponseData.MetadataResponseTopic().setName("orders").setTopicId(ORDERS));
+        metadata.brokers()
+                .add(new MetadataResponseData.MetadataResponseBroker()
+                        .setNodeId(7)
+                        .setHost("192.0.2.2")
+                        .setPort(9092));
+        metadata.topics()
+                .add(new MetadataResponseData.MetadataResponseTopic()
+                        .setName("orders")
+                        .setTopicId(ORDERS));
         return metadata;
     }
 
     static FetchRequestData fetch(int epoch, Uuid... topics) {
-        FetchRequestData fetch = new FetchRequestData().setSessionEpoch(epoch).setMaxWaitMs(500).setMinBytes(1);
+        FetchRequestData fetch =
+                new FetchRequestData().setSessionEpoch(epoch).setMaxWaitMs(500).setMinBytes(1);
         for (Uuid topic : topics) {
-            fetch.topics().add(new FetchRequestData.FetchTopic().setTopicId(topic).setPartitions(List.of(new FetchRequestData.FetchPartition())));
+            fetch.topics()
+                    .add(new FetchRequestData.FetchTopic()
+                            .setTopicId(topic)
+                            .setPartitions(List.of(new FetchRequestData.FetchPartition())));
         }
         return fetch;
     }
@@ -57,14 +68,18 @@ final class TestMessages {
                 .setHighWatermark(highWatermark)
                 .setRecords(MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(new byte[300])));
         return new FetchResponseData()
-                .setResponses(List.of(new FetchResponseData.FetchableTopicResponse().setTopicId(ORDERS).setPartitions(List.of(partition))));
+                .setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
+                        .setTopicId(ORDERS)
+                        .setPartitions(List.of(partition))));
     }
 
     /** Returns the body of a Produce v2 for "orders" with a message set of magic 1. */
     static String produceV2(SimpleRecord... records) {
-        ByteBuffer set = MemoryRecords.withRecords((byte) 1, 0L, Compression.NONE, TimestampType.CREATE_TIME, records).buffer();
+        ByteBuffer set = MemoryRecords.withRecords((byte) 1, 0L, Compression.NONE, TimestampType.CREATE_TIME, records)
+                .buffer();
         byte[] bytes = new byte[set.remaining()];
         set.get(bytes);
-        return "0001 000003e8 00000001 0006 6f7264657273 00000001 00000000" + "%08x".formatted(bytes.length) + HexFormat.of().formatHex(bytes);
+        return "0001 000003e8 00000001 0006 6f7264657273 00000001 00000000" + "%08x".formatted(bytes.length)
+                + HexFormat.of().formatHex(bytes);
     }
 }

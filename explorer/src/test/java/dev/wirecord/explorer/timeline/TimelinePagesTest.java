@@ -209,9 +209,8 @@ class TimelinePagesTest {
         assertEquals(4, rows(html).size());
         assertTrue(rows(html).get(3).endsWith("REBALANCE_IN_PROGRESS"));
         assertTrue(
-                html.contains(
-                        "10 requests are too many for a page: it lists the first 3 requests, and 1 later one with"
-                                + " an error or without a response."),
+                html.contains("10 requests are too many for a page: it lists the first 3 requests, and 1 later one with"
+                        + " an error or without a response."),
                 html);
         assertEquals(
                 List.of(26, 10, 1_024, 10, 26, 10, 26, 10),

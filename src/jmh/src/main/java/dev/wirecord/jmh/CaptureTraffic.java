@@ -30,19 +30,37 @@ public final class CaptureTraffic {
     private CaptureTraffic() {}
 
     public static void main(String[] arguments) throws InterruptedException, ExecutionException {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
+        InetSocketAddress address =
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
         int rounds = Integer.parseInt(arguments[1]);
         int batch = Integer.parseInt(arguments[2]);
         byte[] value = new byte[Integer.parseInt(arguments[3])];
         new Random(1).nextBytes(value);
-        // tshark skips the bodies of versions that it does not know, so the release can be capped for a fair comparison.
-        try (MockBroker kafka = MockBroker.builder().address(address).history(false).release(arguments[4]).start();
+        // tshark skips the bodies of versions that it does not know, so the release can be capped for a fair
+        // comparison.
+        try (MockBroker kafka = MockBroker.builder()
+                        .address(address)
+                        .history(false)
+                        .release(arguments[4])
+                        .start();
                 KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                        Map.of("bootstrap.servers", kafka.address(), "batch.size", 2 * batch * (value.length + 100), "linger.ms", 1_000),
+                        Map.of(
+                                "bootstrap.servers",
+                                kafka.address(),
+                                "batch.size",
+                                2 * batch * (value.length + 100),
+                                "linger.ms",
+                                1_000),
                         new ByteArraySerializer(),
                         new ByteArraySerializer());
                 KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", kafka.address(), "group.id", "billing", "auto.offset.reset", "earliest"),
+                        Map.of(
+                                "bootstrap.servers",
+                                kafka.address(),
+                                "group.id",
+                                "billing",
+                                "auto.offset.reset",
+                                "earliest"),
                         new ByteArrayDeserializer(),
                         new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(TOPIC));

@@ -27,7 +27,8 @@ public final class ConversationOptions {
 
     @Option(
             names = "--trees",
-            description = "Also show the decoded requests and responses. For a log segment, show each batch field by field.")
+            description =
+                    "Also show the decoded requests and responses. For a log segment, show each batch field by field.")
     private boolean trees;
 
     /** Returns whether any of these options was given. */

@@ -26,7 +26,8 @@ public final class ExchangePrinter {
     /** Adds an exchange to the buffer. */
     public void print(Exchange exchange, ExchangeDetails details) {
         if (output.isJson()) {
-            buffer.append(VisibleText.ofJson(text.json(exchange, details).toString())).append('\n');
+            buffer.append(VisibleText.ofJson(text.json(exchange, details).toString()))
+                    .append('\n');
         } else {
             text.appendLines(buffer, exchange, details);
         }

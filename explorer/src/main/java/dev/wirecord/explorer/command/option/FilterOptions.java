@@ -11,8 +11,9 @@ public final class FilterOptions {
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
-            description = "Show only requests to this broker: HOST, HOST:PORT, or a node id that a Metadata response has"
-                    + " revealed. Repeatable.")
+            description =
+                    "Show only requests to this broker: HOST, HOST:PORT, or a node id that a Metadata response has"
+                            + " revealed. Repeatable.")
     private List<String> brokers = List.of();
 
     @Option(

@@ -81,7 +81,6 @@ public final class InputFile {
         String looks = ForeignBytes.of(beginning)
                 .map(found -> " It begins like " + found.name() + ". " + found.advice())
                 .orElse("");
-        return new InputException(
-                name + " exceeds the limit of " + MAX_BYTES + " bytes." + looks);
+        return new InputException(name + " exceeds the limit of " + MAX_BYTES + " bytes." + looks);
     }
 }

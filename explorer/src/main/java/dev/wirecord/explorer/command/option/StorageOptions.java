@@ -29,7 +29,10 @@ public final class StorageOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--from", paramLabel = "OFFSET", description = "For log segments, show records from this offset on.")
+    @Option(
+            names = "--from",
+            paramLabel = "OFFSET",
+            description = "For log segments, show records from this offset on.")
     private long from;
 
     /**
