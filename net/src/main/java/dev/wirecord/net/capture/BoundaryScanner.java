@@ -53,6 +53,11 @@ final class BoundaryScanner {
 
         boolean decodes(ByteBuffer frame);
 
+        /** Returns false if waiting for more bytes of a candidate would cost other exchanges. */
+        default boolean canWait() {
+            return true;
+        }
+
         /** Returns whether there is enough evidence for the scanner's candidate. */
         boolean accepts(BoundaryScanner scanner, Phase phase);
     }
@@ -149,7 +154,12 @@ final class BoundaryScanner {
 
     private Phase phase(CaptureTime now) {
         CaptureTime arrival = chunks.element().arrival();
-        return now.isAfter(arrival, EXPIRE_MILLIS) ? Phase.EXPIRED : now.isAfter(arrival, SETTLE_MILLIS) ? Phase.SETTLED : Phase.OPEN;
+        // A header that is just arriving is worth waiting for, because it confirms or breaks the chain.
+        boolean awaitsHeader = endOf(last) < bytes.limit() && !now.isAfter(chunks.getLast().arrival(), SETTLE_MILLIS);
+        if ((now.isAfter(arrival, EXPIRE_MILLIS) || !rules.canWait()) && !awaitsHeader) {
+            return Phase.EXPIRED;
+        }
+        return now.isAfter(arrival, SETTLE_MILLIS) ? Phase.SETTLED : Phase.OPEN;
     }
 
     private boolean findCandidate() {
@@ -241,8 +251,16 @@ final class BoundaryScanner {
         return bytes.slice(position, bytes.limit() - position);
     }
 
+    /** Returns whether the candidate starts a segment as senders do: with its whole header, or with the size prefix alone. */
     boolean startsSegment() {
-        return chunks.element().offset() == position() && chunks.element().startsSegment();
+        Chunk first = chunks.element();
+        int length = first.bytes().limit();
+        return first.offset() == position() && first.startsSegment() && (length >= rules.headerBytes() || length == Integer.BYTES);
+    }
+
+    /** Returns whether the candidate is exactly one segment, which the snap length may have truncated. */
+    boolean isSegment() {
+        return startsSegment() && base + endOf(position) == chunks.element().end();
     }
 
     boolean isComplete() {
@@ -254,9 +272,12 @@ final class BoundaryScanner {
         return headers > 1;
     }
 
-    /** Returns whether the chain accounts for every byte, which it does not if a few bytes trail its last frame. */
+    /** Returns whether the chain accounts for every byte. Bytes after its last frame must be the start of a header. */
     boolean coversAll() {
-        return endOf(last) >= bytes.limit() || endsExactly();
+        int end = endOf(last);
+        return end >= bytes.limit()
+                || endsExactly()
+                || (end + Integer.BYTES > bytes.limit() ? chunks.getLast().missing() > 0 : FrameChecks.isFrameSize(bytes.getInt(end)));
     }
 
     /** Returns whether the chain ends where the last segment does. */

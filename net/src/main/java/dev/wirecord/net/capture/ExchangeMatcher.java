@@ -26,7 +26,7 @@ final class ExchangeMatcher {
     private static final int MIN_REQUEST = 12;
 
     /** An in-flight request. {@code gaps} counts the gaps among the responses before it. */
-    private record Call(Conversation conversation, Exchange exchange, int bytes, int gaps) {}
+    private record Call(Conversation conversation, Exchange exchange, int bytes, int gaps, int ack) {}
 
     private final String client;
     private final String broker;
@@ -73,6 +73,19 @@ final class ExchangeMatcher {
         return same == null ? null : same.element().exchange().id();
     }
 
+    /**
+     * Returns whether the client had received the responses exactly up to an offset when it sent a request. Unless it pipelined the
+     * request, that is where the response starts.
+     */
+    boolean isExpectedAt(int correlationId, long offset) {
+        Call call = find(correlationId);
+        return call != null && call.ack() == (int) offset;
+    }
+
+    int inFlightCount() {
+        return calls.size();
+    }
+
     /** Forgets whether SASL tokens are due: they may have been in the gap, and the search resumes at a request. */
     void requestsLost() {
         conversation = newConversation();
@@ -83,7 +96,7 @@ final class ExchangeMatcher {
     }
 
     /** Takes a frame from the client, and returns false if it is malformed. */
-    boolean request(ByteBuffer frame, Instant time) {
+    boolean request(ByteBuffer frame, Instant time, int ack) {
         now = time;
         boolean isTruncated = countIfTruncated(frame);
         Exchange exchange;
@@ -102,7 +115,7 @@ final class ExchangeMatcher {
             events.add(CaptureEvent.of(Kind.NO_RESPONSE_EXPECTED, exchange));
             return true;
         }
-        Call call = new Call(conversation, exchange, frame.limit(), gaps);
+        Call call = new Call(conversation, exchange, frame.limit(), gaps, ack);
         calls.add(call);
         inFlightBytes += call.bytes();
         if (!exchange.isToken()) {
@@ -115,7 +128,7 @@ final class ExchangeMatcher {
     /** Copies the header, so that an idle connection does not retain its last Produce request. */
     private void rememberHeader(ByteBuffer frame) {
         int length = MIN_REQUEST + FrameChecks.clientId(frame, 0).limit();
-        if (lastHeader == null || length == FrameChecks.REQUEST_HEADER + Math.max(frame.getShort(MIN_REQUEST), 0)) {
+        if (length == FrameChecks.REQUEST_HEADER + Math.max(frame.getShort(MIN_REQUEST), 0)) {
             lastHeader = ByteBuffer.wrap(Arrays.copyOf(frame.array(), length));
         }
     }

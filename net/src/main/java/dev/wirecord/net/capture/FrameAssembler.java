@@ -22,9 +22,10 @@ final class FrameAssembler {
          * Takes a frame, or the part before its first missing byte.
          *
          * @param time when the last of its packets was captured
+         * @param ack the acknowledgment number of its first packet
          * @return false if the frame is malformed, so that the boundary cannot be trusted
          */
-        boolean frame(ByteBuffer frame, Instant time);
+        boolean frame(ByteBuffer frame, Instant time, int ack);
     }
 
     private final Receiver receiver;
@@ -36,6 +37,7 @@ final class FrameAssembler {
 
     private byte[] frame = NO_BYTES;
     private int captured;
+    private int ack;
     private Instant time = Instant.MIN;
 
     FrameAssembler(Receiver receiver, Consumer<Instant> onInvalidSize) {
@@ -55,6 +57,7 @@ final class FrameAssembler {
         while (at < bytes.limit()) {
             stamp(chunk);
             if (passed < Integer.BYTES) {
+                ack = passed == 0 ? chunk.segment().ack() : ack;
                 size = (size << Byte.SIZE) | (bytes.get(at++) & 0xff);
                 if (++passed == Integer.BYTES && !start(bytes.limit() - at)) {
                     return chunk.slice(chunk.offset() + at, chunk.end());
@@ -122,7 +125,7 @@ final class FrameAssembler {
         size = 0;
         passed = 0;
         time = Instant.MIN;
-        return receiver.frame(bytes, completed);
+        return receiver.frame(bytes, completed, ack);
     }
 
     /** Emits the frame that the stream ends in, and returns the number of bytes that are too few for that. */

@@ -36,10 +36,12 @@ final class FrameChecks {
     private static final int FIRST_TRANSACTIONAL_PRODUCE = 3;
     private static final int FIRST_FLEXIBLE_PRODUCE = 9;
 
+    private final CodecRegistry registry;
     private final Frames frames;
     private final BitSet apiKeys = new BitSet();
 
     FrameChecks(CodecRegistry registry) {
+        this.registry = registry;
         frames = new Frames(registry, ReadProfile.STRICT, ReadLimits.DEFAULT).withViews();
         apiKeys.set(0, MAX_API_KEY + 1);
         for (Api api : registry.apis()) {
@@ -75,7 +77,7 @@ final class FrameChecks {
         return frame.limit() - Integer.BYTES < frame.getInt(0);
     }
 
-    static boolean isResponseSize(int size) {
+    static boolean isFrameSize(int size) {
         return size >= Integer.BYTES && size <= MAX_FRAME_BYTES;
     }
 
@@ -132,6 +134,13 @@ final class FrameChecks {
         } catch (KafkaCodecException e) {
             return false;
         }
+    }
+
+    boolean hasResponseCodec(RequestId request) {
+        return registry.api(request.apiKey())
+                .flatMap(Api::response)
+                .filter(response -> response.versions().contains(request.apiVersion()))
+                .isPresent();
     }
 
     boolean decodesAsResponse(ByteBuffer frame, RequestId request) {

@@ -19,7 +19,8 @@ final class KafkaConnection {
 
     static final String TLS_DETAIL = "TLS connection, which cannot be decoded";
 
-    private record Work(int side, Chunk chunk) {}
+    /** A chunk to replay. Unless {@code mayBeHeld}, it is from the broker and precedes any undecided request. */
+    private record Work(int side, Chunk chunk, boolean mayBeHeld) {}
 
     private final TcpConnection tcp;
     private final FrameChecks checks;
@@ -71,6 +72,15 @@ final class KafkaConnection {
         }
     }
 
+    /** Counts captured bytes that are not delivered. */
+    void skipped(long bytes) {
+        if (matcher == null) {
+            unidentified.addCaptured(bytes);
+        } else if (bytes > 0) {
+            events.count(Loss.SKIPPED_BYTES, bytes);
+        }
+    }
+
     /** Takes the next chunk of one side. */
     void accept(int side, Chunk chunk, CaptureTime now) {
         if (isForeign) {
@@ -86,10 +96,15 @@ final class KafkaConnection {
             direction.gapTime = direction.gapBytes == 0 ? chunk.segment().time() : direction.gapTime;
             direction.gapBytes += chunk.missing();
         } else if (matcher != null) {
-            reportGap(matcher, side);
+            reportGaps(matcher);
         }
         route(side, chunk, now);
         replay(now);
+    }
+
+    private void reportGaps(ExchangeMatcher receiver) {
+        reportGap(receiver, client);
+        reportGap(receiver, 1 - client);
     }
 
     private void reportGap(ExchangeMatcher receiver, int side) {
@@ -104,7 +119,11 @@ final class KafkaConnection {
 
     private void replay(CaptureTime now) {
         for (Work next = work.poll(); next != null; next = work.poll()) {
-            route(next.side(), next.chunk(), now);
+            if (next.mayBeHeld()) {
+                route(next.side(), next.chunk(), now);
+            } else {
+                acceptResponses(next.chunk(), now);
+            }
         }
     }
 
@@ -124,9 +143,17 @@ final class KafkaConnection {
             if (preamble.add(chunk)) {
                 identify(preamble);
             }
-        } else {
+        } else if (client >= 0 || mayBeClient(side)) {
             frame(side, chunk, now);
+        } else {
+            directions[side].stopSearch();
+            release(1 - side, Long.MAX_VALUE, held -> {});
         }
+    }
+
+    /** Rules out the side with a broker's port, because its Fetch responses can contain requests as record values. */
+    private boolean mayBeClient(int side) {
+        return !events.isBrokerPort(tcp.endpoint(side).port()) || events.isBrokerPort(tcp.endpoint(1 - side).port());
     }
 
     private void acceptResponses(Chunk chunk, CaptureTime now) {
@@ -158,7 +185,7 @@ final class KafkaConnection {
             events.addIfBrokerPort(broker.port(), CaptureEvent.of(kind, time, tcp.endpoint(client), broker, detail, 0));
             return;
         }
-        prepend(first.remainder().stream().map(chunk -> new Work(client, chunk)).toList());
+        prepend(first.remainder().stream().map(chunk -> new Work(client, chunk, true)).toList());
     }
 
     private void prepend(List<Work> chunks) {
@@ -202,24 +229,24 @@ final class KafkaConnection {
         if (matcher != null && skipped > 0) {
             events.count(Loss.SKIPPED_BYTES, skipped);
         }
-        KafkaDirection peer = directions[1 - side];
+        List<Work> merged = new ArrayList<>();
         if (isFound) {
-            List<Work> merged = new ArrayList<>();
             for (Chunk chunk : scanner.remainder()) {
-                release(1 - side, chunk.offset(), held -> merged.add(new Work(1 - side, held)));
-                merged.add(new Work(side, chunk));
+                release(1 - side, chunk.offset(), held -> merged.add(new Work(1 - side, held, true)));
+                merged.add(new Work(side, chunk, side != 1 - client));
             }
-            release(1 - side, Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held)));
+            release(1 - side, Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held, true)));
             prepend(merged);
             if (matcher == null) {
                 long replayed = work.stream().mapToLong(each -> each.chunk().bytes().limit()).sum();
                 events.count(Loss.SKIPPED_BYTES, unidentified.capturedBytes() - replayed);
             }
             synchronize(side);
-        } else if (peer.heldBytes() > 0) {
-            // While the roles are unknown, the other side's own scanner has these chunks, too.
+        } else {
             long offset = scanner.hasCandidate() ? scanner.position() : Long.MAX_VALUE;
-            release(1 - side, offset, side == client ? held -> acceptResponses(held, now) : held -> {});
+            release(1 - side, offset, held -> merged.add(new Work(1 - side, held, false)));
+            // While the roles are unknown, the other side's own scanner has these chunks, too.
+            prepend(side == client ? merged : List.of());
         }
         return isFound;
     }
@@ -240,11 +267,11 @@ final class KafkaConnection {
             events.count(Loss.MISSING_BYTES, unidentified.missingBytes());
             release(side, Long.MAX_VALUE, held -> {});
             directions[1 - side].stopSearch();
-            reportGap(matcher, 0);
-            reportGap(matcher, 1);
+            reportGaps(matcher);
         }
+        ExchangeMatcher receiver = matcher;
         directions[side].stopSearch();
-        directions[side].assembler = new FrameAssembler(side == client ? matcher::request : matcher::response, matcher::invalidSize);
+        directions[side].assembler = new FrameAssembler(side == client ? matcher::request : (frame, time, ack) -> receiver.response(frame, time), matcher::invalidSize);
     }
 
     void onTimer(CaptureTime now) {
@@ -260,8 +287,8 @@ final class KafkaConnection {
     void flush(CaptureTime now) {
         int first = client >= 0 ? client : UnidentifiedTraffic.guessClient(tcp, events);
         for (int side : new int[] {first, 1 - first, first}) {
-            while (search(side, now, true)) {
-                replay(now);
+            for (boolean isFound = true; isFound; replay(now)) {
+                isFound = search(side, now, true);
             }
             FrameAssembler assembler = directions[side].assembler;
             if (assembler != null) {
@@ -274,8 +301,7 @@ final class KafkaConnection {
     /** Reports the in-flight requests, or what the connection was if it had none, and returns whether a request has this outcome. */
     boolean finish(Kind outcome) {
         if (matcher != null) {
-            reportGap(matcher, client);
-            reportGap(matcher, 1 - client);
+            reportGaps(matcher);
             return matcher.finish(outcome);
         }
         if (!isForeign) {

@@ -19,7 +19,7 @@ final class KafkaDirection {
     /** The offset of the connection's first byte, if the handshake was captured. */
     long origin = Long.MIN_VALUE;
 
-    /** The length of the current gap, which is reported when it ends. */
+    /** The length of the current gap, which is reported before the next captured bytes. */
     long gapBytes;
 
     Instant gapTime = Instant.EPOCH;

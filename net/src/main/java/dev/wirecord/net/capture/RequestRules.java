@@ -2,12 +2,13 @@ package dev.wirecord.net.capture;
 
 import dev.wirecord.net.capture.BoundaryScanner.Phase;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a candidate is a request, and not bytes that resemble one. */
-final class RequestRules implements BoundaryScanner.Rules {
+class RequestRules implements BoundaryScanner.Rules {
 
     private static final int MAX_ECHOES = 1024;
 
@@ -32,7 +33,7 @@ final class RequestRules implements BoundaryScanner.Rules {
     /** Notes the correlation id of what may be a response from the other side. */
     void observeReply(Chunk chunk) {
         ByteBuffer bytes = chunk.bytes();
-        if (bytes.limit() >= FrameChecks.RESPONSE_HEADER && FrameChecks.isResponseSize(bytes.getInt(0))) {
+        if (bytes.limit() >= FrameChecks.RESPONSE_HEADER && FrameChecks.isFrameSize(bytes.getInt(0))) {
             if (echoes.size() == MAX_ECHOES) {
                 echoes.clear();
             }
@@ -121,13 +122,18 @@ final class RequestRules implements BoundaryScanner.Rules {
                 && FrameChecks.follows(FrameChecks.correlationId(bytes, next), FrameChecks.correlationId(bytes, 0));
     }
 
-    /** Returns whether a client id is not empty and has no control characters. */
+    /** Returns whether a client id is complete, not empty, and valid UTF-8 without control characters. */
     private static boolean isReadable(ByteBuffer clientId) {
+        int length = clientId.getShort(0);
+        if (length <= 0 || clientId.limit() < Short.BYTES + length) {
+            return false;
+        }
+        // This stops at the header of the next candidate, which keeps the search linear.
         for (int i = Short.BYTES; i < clientId.limit(); i++) {
             if (clientId.get(i) >= 0 && clientId.get(i) < ' ') {
                 return false;
             }
         }
-        return clientId.limit() > Short.BYTES;
+        return StandardCharsets.UTF_8.decode(clientId.slice(Short.BYTES, length)).toString().indexOf('\ufffd') < 0;
     }
 }

@@ -26,7 +26,7 @@ final class ResponseRules implements BoundaryScanner.Rules {
 
     @Override
     public boolean isCandidate(ByteBuffer bytes, int at) {
-        return FrameChecks.isResponseSize(bytes.getInt(at)) && matcher.inFlight(correlationId(bytes, at)) != null;
+        return FrameChecks.isFrameSize(bytes.getInt(at)) && matcher.inFlight(correlationId(bytes, at)) != null;
     }
 
     @Override
@@ -34,7 +34,7 @@ final class ResponseRules implements BoundaryScanner.Rules {
         int id = correlationId(bytes, at);
         int previousId = correlationId(bytes, previous);
         // The successor's request may be missing from the capture.
-        return FrameChecks.isResponseSize(bytes.getInt(at))
+        return FrameChecks.isFrameSize(bytes.getInt(at))
                 && (matcher.inFlight(id) != null
                         || FrameChecks.follows(id, previousId)
                         || FrameChecks.isSaslCorrelationId(id)
@@ -54,21 +54,32 @@ final class ResponseRules implements BoundaryScanner.Rules {
     }
 
     @Override
+    public boolean canWait() {
+        return matcher.inFlightCount() < ExchangeMatcher.MAX_IN_FLIGHT / 10;
+    }
+
+    @Override
     public boolean accepts(BoundaryScanner scanner, Phase phase) {
-        if (!scanner.isComplete()) {
-            return phase == Phase.CUT && scanner.startsSegment();
-        }
-        if (scanner.decodes()) {
-            return scanner.coversAll() || scanner.isChained() || phase != Phase.OPEN;
-        }
-        // The registry may lack the version, or the response is malformed.
         ByteBuffer bytes = scanner.candidate();
-        if (scanner.isChained()) {
-            int nextId = correlationId(bytes, Integer.BYTES + bytes.getInt(0));
-            if (nextId != correlationId(bytes, 0) && matcher.inFlight(nextId) != null) {
-                return true;
-            }
+        int id = correlationId(bytes, 0);
+        if (matcher.isExpectedAt(id, scanner.position())) {
+            return true;
         }
-        return phase != Phase.OPEN && scanner.startsSegment() && scanner.endsExactly();
+        if (phase == Phase.OPEN) {
+            return false;
+        }
+        if (!scanner.isComplete()) {
+            return phase == Phase.CUT && scanner.isSegment();
+        }
+        RequestId request = matcher.inFlight(id);
+        if (request == null || checks.hasResponseCodec(request)) {
+            return (scanner.endsExactly() || phase == Phase.CUT || (phase == Phase.EXPIRED && scanner.coversAll())) && scanner.decodes();
+        }
+        return (scanner.startsSegment() && scanner.endsExactly()) || (scanner.isChained() && scanner.coversAll() && isFollowedByLaterResponse(bytes));
+    }
+
+    private boolean isFollowedByLaterResponse(ByteBuffer bytes) {
+        int nextId = correlationId(bytes, Integer.BYTES + bytes.getInt(0));
+        return FrameChecks.follows(nextId, correlationId(bytes, 0)) && matcher.inFlight(nextId) != null;
     }
 }

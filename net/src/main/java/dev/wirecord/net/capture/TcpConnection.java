@@ -109,6 +109,7 @@ final class TcpConnection {
         handshake(kafka, side, segment, now);
         lastArrival = now;
         lastTime = segment.time();
+        kafka.skipped(direction.bytesBeforeStart(segment));
         direction.accept(segment, now);
         directions[1 - side].acknowledge(segment);
         if (segment.has(TcpSegment.FIN | TcpSegment.RST)) {

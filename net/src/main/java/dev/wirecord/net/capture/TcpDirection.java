@@ -21,6 +21,9 @@ final class TcpDirection {
     /** The offset of the connection's first byte. */
     private long origin = NONE;
 
+    /** The offset of the first delivered byte. */
+    private long first;
+
     /** The offset of the FIN or RST. */
     private long end = NONE;
 
@@ -31,6 +34,11 @@ final class TcpDirection {
 
     long next() {
         return stream.next();
+    }
+
+    /** Returns the number of a segment's bytes that come too late, because a later segment was taken for the start of the stream. */
+    int bytesBeforeStart(TcpSegment segment) {
+        return isAnchored ? (int) Math.max(0, Math.min(segment.length(), first - stream.offsetOf(segment.sequence()))) : 0;
     }
 
     long queuedBytes() {
@@ -84,6 +92,7 @@ final class TcpDirection {
         }
         start(sequence);
         origin = next();
+        first = origin;
         isAnchored = true;
         return true;
     }
@@ -132,9 +141,10 @@ final class TcpDirection {
         return stream.peek();
     }
 
-    void remove(Chunk first) {
-        stream.remove(first);
-        queuedBytes -= first.weight();
+    void remove(Chunk chunk) {
+        stream.remove(chunk);
+        queuedBytes -= chunk.weight();
+        first = isAnchored ? first : chunk.offset();
         isAnchored = true;
     }
 

@@ -24,11 +24,15 @@ final class UnidentifiedTraffic {
         capturedBytes += bytes.limit();
         missingBytes += chunk.missing();
         hasTlsRecord |= Preamble.isTls(bytes);
-        if (bytes.limit() >= FrameChecks.RESPONSE_HEADER && FrameChecks.isResponseSize(bytes.getInt(0))) {
+        if (bytes.limit() >= FrameChecks.RESPONSE_HEADER && FrameChecks.isFrameSize(bytes.getInt(0))) {
             int id = bytes.getInt(Integer.BYTES);
             responses[side] += id - lastCorrelationId[side] == 1 ? 1 : 0;
             lastCorrelationId[side] = id;
         }
+    }
+
+    void addCaptured(long bytes) {
+        capturedBytes += bytes;
     }
 
     long capturedBytes() {
