@@ -155,7 +155,8 @@ final class BoundaryScanner {
     private Phase phase(CaptureTime now) {
         CaptureTime arrival = chunks.element().arrival();
         // A header that is just arriving is worth waiting for, because it confirms or breaks the chain.
-        boolean awaitsHeader = endOf(last) < bytes.limit() && !now.isAfter(chunks.getLast().arrival(), SETTLE_MILLIS);
+        boolean awaitsHeader =
+                endOf(last) < bytes.limit() && !now.isAfter(chunks.getLast().arrival(), SETTLE_MILLIS);
         if ((now.isAfter(arrival, EXPIRE_MILLIS) || !rules.canWait()) && !awaitsHeader) {
             return Phase.EXPIRED;
         }
@@ -181,7 +182,8 @@ final class BoundaryScanner {
     private void skipTo(int index) {
         skipped += index - position;
         position = index;
-        while (!chunks.isEmpty() && chunks.element().offset() + chunks.element().bytes().limit() <= position()) {
+        while (!chunks.isEmpty()
+                && chunks.element().offset() + chunks.element().bytes().limit() <= position()) {
             weight -= chunks.remove().weight();
         }
     }
@@ -255,7 +257,9 @@ final class BoundaryScanner {
     boolean startsSegment() {
         Chunk first = chunks.element();
         int length = first.bytes().limit();
-        return first.offset() == position() && first.startsSegment() && (length >= rules.headerBytes() || length == Integer.BYTES);
+        return first.offset() == position()
+                && first.startsSegment()
+                && (length >= rules.headerBytes() || length == Integer.BYTES);
     }
 
     /** Returns whether the candidate is exactly one segment, which the snap length may have truncated. */
@@ -277,7 +281,9 @@ final class BoundaryScanner {
         int end = endOf(last);
         return end >= bytes.limit()
                 || endsExactly()
-                || (end + Integer.BYTES > bytes.limit() ? chunks.getLast().missing() > 0 : FrameChecks.isFrameSize(bytes.getInt(end)));
+                || (end + Integer.BYTES > bytes.limit()
+                        ? chunks.getLast().missing() > 0
+                        : FrameChecks.isFrameSize(bytes.getInt(end)));
     }
 
     /** Returns whether the chain ends where the last segment does. */

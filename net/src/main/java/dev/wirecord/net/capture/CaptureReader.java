@@ -109,7 +109,8 @@ public final class CaptureReader implements Closeable {
      * @param beginning at least its first 4 bytes
      */
     public static boolean isCapture(byte[] beginning) {
-        return beginning.length >= Integer.BYTES && PacketFile.isMagic(ByteBuffer.wrap(beginning).getInt());
+        return beginning.length >= Integer.BYTES
+                && PacketFile.isMagic(ByteBuffer.wrap(beginning).getInt());
     }
 
     /**

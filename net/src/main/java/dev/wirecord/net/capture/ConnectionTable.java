@@ -112,9 +112,14 @@ final class ConnectionTable {
         bytesSinceMemoryCheck += Chunk.weight(segment);
         if (bytesSinceMemoryCheck > MEMORY_CHECK_INTERVAL) {
             bytesSinceMemoryCheck = 0;
-            long excess = connections.values().stream().mapToLong(TcpConnection::bufferedBytes).sum() - MAX_BUFFERED_BYTES;
+            long excess = connections.values().stream()
+                            .mapToLong(TcpConnection::bufferedBytes)
+                            .sum()
+                    - MAX_BUFFERED_BYTES;
             if (excess > 0) {
-                Iterator<TcpConnection> largest = sorted(Comparator.comparingLong(TcpConnection::bufferedBytes).reversed()).iterator();
+                Iterator<TcpConnection> largest = sorted(Comparator.comparingLong(TcpConnection::bufferedBytes)
+                                .reversed())
+                        .iterator();
                 while (excess > 0) {
                     TcpConnection connection = largest.next();
                     excess -= connection.bufferedBytes();
@@ -136,7 +141,8 @@ final class ConnectionTable {
 
     /** Finishes all connections at the end of the capture. */
     void finish() {
-        sorted(Comparator.comparingLong(TcpConnection::lastPacket)).forEach(each -> each.finish(Kind.END_OF_CAPTURE, now));
+        sorted(Comparator.comparingLong(TcpConnection::lastPacket))
+                .forEach(each -> each.finish(Kind.END_OF_CAPTURE, now));
         connections.clear();
         timers.clear();
     }

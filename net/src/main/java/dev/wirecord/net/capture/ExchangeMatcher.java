@@ -8,7 +8,6 @@ import dev.wirecord.net.capture.CaptureEvent.Kind;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -61,14 +60,12 @@ final class ExchangeMatcher {
     }
 
     /** Returns the header of the last request, if any. */
-    @Nullable
-    ByteBuffer lastHeader() {
+    @Nullable ByteBuffer lastHeader() {
         return lastHeader;
     }
 
     /** Returns the oldest in-flight request with a correlation id. */
-    @Nullable
-    RequestId inFlight(int correlationId) {
+    @Nullable RequestId inFlight(int correlationId) {
         ArrayDeque<Call> same = byId.get(correlationId);
         return same == null ? null : same.element().exchange().id();
     }
@@ -104,7 +101,11 @@ final class ExchangeMatcher {
             exchange = conversation.request(frame);
         } catch (MalformedMessageException e) {
             if (!isTruncated) {
-                report(Kind.MALFORMED_FRAME, time, "malformed request header in a frame of " + frame.limit() + " bytes", frame.limit());
+                report(
+                        Kind.MALFORMED_FRAME,
+                        time,
+                        "malformed request header in a frame of " + frame.limit() + " bytes",
+                        frame.limit());
             }
             return isTruncated;
         }
@@ -119,7 +120,8 @@ final class ExchangeMatcher {
         calls.add(call);
         inFlightBytes += call.bytes();
         if (!exchange.isToken()) {
-            byId.computeIfAbsent(exchange.id().correlationId(), any -> new ArrayDeque<>(1)).add(call);
+            byId.computeIfAbsent(exchange.id().correlationId(), any -> new ArrayDeque<>(1))
+                    .add(call);
         }
         limitInFlight();
         return true;
@@ -129,7 +131,7 @@ final class ExchangeMatcher {
     private void rememberHeader(ByteBuffer frame) {
         int length = MIN_REQUEST + FrameChecks.clientId(frame, 0).limit();
         if (length == FrameChecks.REQUEST_HEADER + Math.max(frame.getShort(MIN_REQUEST), 0)) {
-            lastHeader = ByteBuffer.wrap(Arrays.copyOf(frame.array(), length));
+            lastHeader = ByteBuffer.allocate(length).put(0, frame, 0, length);
         }
     }
 
@@ -250,7 +252,8 @@ final class ExchangeMatcher {
         boolean hasOutcome = false;
         while (!calls.isEmpty()) {
             Call call = removeOldest();
-            Kind kind = !responses.isSeen() ? Kind.REQUESTS_ONLY : call.gaps() != gaps ? Kind.RESPONSE_MISSING : outcome;
+            Kind kind =
+                    !responses.isSeen() ? Kind.REQUESTS_ONLY : call.gaps() != gaps ? Kind.RESPONSE_MISSING : outcome;
             hasOutcome |= kind == outcome;
             abandon(call, kind);
         }

@@ -50,8 +50,7 @@ final class FrameAssembler {
     }
 
     /** Takes a chunk, and returns null, or the rest of the chunk if the frame boundary is lost. */
-    @Nullable
-    Chunk accept(Chunk chunk) {
+    @Nullable Chunk accept(Chunk chunk) {
         ByteBuffer bytes = chunk.bytes();
         int at = 0;
         while (at < bytes.limit()) {
@@ -99,7 +98,8 @@ final class FrameAssembler {
     private void append(ByteBuffer bytes, int at, int length) {
         if (captured == passed) {
             if (captured + length > frame.length) {
-                frame = Arrays.copyOf(frame, Math.min(Integer.BYTES + size, Math.max(captured + length, GROWTH * frame.length)));
+                frame = Arrays.copyOf(
+                        frame, Math.min(Integer.BYTES + size, Math.max(captured + length, GROWTH * frame.length)));
             }
             bytes.get(at, frame, captured, length);
             captured += length;

@@ -60,7 +60,9 @@ final class KafkaConnection {
     }
 
     long bufferedBytes() {
-        return directions[0].bufferedBytes() + directions[1].bufferedBytes() + (matcher == null ? 0 : matcher.bufferedBytes());
+        return directions[0].bufferedBytes()
+                + directions[1].bufferedBytes()
+                + (matcher == null ? 0 : matcher.bufferedBytes());
     }
 
     /** Takes the start of one side's stream from the TCP handshake. */
@@ -132,7 +134,8 @@ final class KafkaConnection {
         if (peer.scanner != null && peer.requestRules != null && peer.scanner.hasCandidate()) {
             directions[side].hold(chunk, peer.scanner.end());
             peer.requestRules.observeReply(chunk);
-            if (search(1 - side, now, directions[side].heldBytes() > BoundaryScanner.MAX_BUFFERED_BYTES) || client >= 0) {
+            if (search(1 - side, now, directions[side].heldBytes() > BoundaryScanner.MAX_BUFFERED_BYTES)
+                    || client >= 0) {
                 return;
             }
         } else if (side == 1 - client) {
@@ -153,7 +156,8 @@ final class KafkaConnection {
 
     /** Rules out the side with a broker's port, because its Fetch responses can contain requests as record values. */
     private boolean mayBeClient(int side) {
-        return !events.isBrokerPort(tcp.endpoint(side).port()) || events.isBrokerPort(tcp.endpoint(1 - side).port());
+        return !events.isBrokerPort(tcp.endpoint(side).port())
+                || events.isBrokerPort(tcp.endpoint(1 - side).port());
     }
 
     private void acceptResponses(Chunk chunk, CaptureTime now) {
@@ -174,7 +178,8 @@ final class KafkaConnection {
         boolean hasHeader = head.limit() >= FrameChecks.REQUEST_HEADER;
         boolean isTls = Preamble.isTls(head);
         TcpEndpoint broker = tcp.endpoint(1 - client);
-        if (hasHeader && FrameChecks.isRequestHeader(head, 0)
+        if (hasHeader
+                && FrameChecks.isRequestHeader(head, 0)
                 && (events.isBrokerPort(broker.port()) || FrameChecks.apiKey(head, 0) == ApiKeys.API_VERSIONS)) {
             synchronize(client);
         } else if (isTls || (hasHeader && !checks.isRequestStart(head, 0))) {
@@ -185,7 +190,9 @@ final class KafkaConnection {
             events.addIfBrokerPort(broker.port(), CaptureEvent.of(kind, time, tcp.endpoint(client), broker, detail, 0));
             return;
         }
-        prepend(first.remainder().stream().map(chunk -> new Work(client, chunk, true)).toList());
+        prepend(first.remainder().stream()
+                .map(chunk -> new Work(client, chunk, true))
+                .toList());
     }
 
     private void prepend(List<Work> chunks) {
@@ -211,7 +218,8 @@ final class KafkaConnection {
             direction.scanner = new BoundaryScanner(new ResponseRules(checks, matcher));
         } else if (direction.scanner == null) {
             boolean isToBroker = events.isBrokerPort(tcp.endpoint(1 - side).port());
-            direction.requestRules = new RequestRules(checks, isToBroker, matcher == null ? null : matcher.lastHeader());
+            direction.requestRules =
+                    new RequestRules(checks, isToBroker, matcher == null ? null : matcher.lastHeader());
             direction.scanner = new BoundaryScanner(direction.requestRules);
         }
         direction.scanner.add(rest);
@@ -238,7 +246,9 @@ final class KafkaConnection {
             release(1 - side, Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held, true)));
             prepend(merged);
             if (matcher == null) {
-                long replayed = work.stream().mapToLong(each -> each.chunk().bytes().limit()).sum();
+                long replayed = work.stream()
+                        .mapToLong(each -> each.chunk().bytes().limit())
+                        .sum();
                 events.count(Loss.SKIPPED_BYTES, unidentified.capturedBytes() - replayed);
             }
             synchronize(side);
@@ -252,7 +262,9 @@ final class KafkaConnection {
     }
 
     private void release(int side, long peerOffset, Consumer<Chunk> receiver) {
-        for (Chunk held = directions[side].release(peerOffset); held != null; held = directions[side].release(peerOffset)) {
+        for (Chunk held = directions[side].release(peerOffset);
+                held != null;
+                held = directions[side].release(peerOffset)) {
             receiver.accept(held);
         }
     }
@@ -271,7 +283,9 @@ final class KafkaConnection {
         }
         ExchangeMatcher receiver = matcher;
         directions[side].stopSearch();
-        directions[side].assembler = new FrameAssembler(side == client ? matcher::request : (frame, time, ack) -> receiver.response(frame, time), matcher::invalidSize);
+        directions[side].assembler = new FrameAssembler(
+                side == client ? matcher::request : (frame, time, ack) -> receiver.response(frame, time),
+                matcher::invalidSize);
     }
 
     void onTimer(CaptureTime now) {

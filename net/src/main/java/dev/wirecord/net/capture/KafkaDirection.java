@@ -11,6 +11,7 @@ final class KafkaDirection {
     record Held(Chunk chunk, long peerOffset) {}
 
     @Nullable FrameAssembler assembler;
+
     @Nullable BoundaryScanner scanner;
 
     /** The scanner's rules if it searches for requests. */
@@ -46,8 +47,7 @@ final class KafkaDirection {
     }
 
     /** Removes the next held chunk if it arrived before the other direction had passed an offset. */
-    @Nullable
-    Chunk release(long peerOffset) {
+    @Nullable Chunk release(long peerOffset) {
         if (held.isEmpty() || held.element().peerOffset() > peerOffset) {
             return null;
         }
@@ -61,6 +61,8 @@ final class KafkaDirection {
     }
 
     long bufferedBytes() {
-        return heldBytes + (assembler == null ? 0 : assembler.bufferedBytes()) + (scanner == null ? 0 : scanner.bufferedBytes());
+        return heldBytes
+                + (assembler == null ? 0 : assembler.bufferedBytes())
+                + (scanner == null ? 0 : scanner.bufferedBytes());
     }
 }

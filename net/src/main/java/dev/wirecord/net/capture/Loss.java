@@ -10,15 +10,20 @@ enum Loss {
     OTHER_CONNECTIONS("connection without Kafka requests was", "connections without Kafka requests were", "skipped."),
     FAILED_CONNECTS("connection attempt", "connection attempts", "failed on ports without Kafka traffic."),
     AMBIGUOUS_STARTS("connection has", "connections have", "an ambiguous start: no frame boundary was found."),
-    RESPONSES_ONLY("connection has", "connections have", "only responses, which cannot be decoded; capture both directions."),
+    RESPONSES_ONLY(
+            "connection has", "connections have", "only responses, which cannot be decoded; capture both directions."),
     REQUESTS_ONLY("connection has", "connections have", "only requests; capture both directions to see responses."),
-    MISSING_BYTES("byte of Kafka traffic is", "bytes of Kafka traffic are", "missing, because packets were lost or truncated."),
+    MISSING_BYTES(
+            "byte of Kafka traffic is",
+            "bytes of Kafka traffic are",
+            "missing, because packets were lost or truncated."),
     TRUNCATED_FRAMES("frame was", "frames were", "captured only in part."),
     SKIPPED_BYTES("byte was", "bytes were", "skipped in search of a frame boundary."),
     LATE_BYTES("byte was", "bytes were", "skipped after the end of a connection."),
     UNMATCHED_RESPONSES("response matches", "responses match", "no request."),
     MALFORMED_FRAMES("frame has", "frames have", "an invalid size or header."),
-    EVICTED_CONNECTIONS("Kafka connection was", "Kafka connections were", "evicted to limit memory, so responses may be missing.");
+    EVICTED_CONNECTIONS(
+            "Kafka connection was", "Kafka connections were", "evicted to limit memory, so responses may be missing.");
 
     private final String singular;
     private final String plural;

@@ -38,8 +38,7 @@ final class PacketDecoder {
     }
 
     /** Returns the innermost TCP segment, or null if there is none. */
-    @Nullable
-    TcpSegment decode(Packet packet) {
+    @Nullable TcpSegment decode(Packet packet) {
         int linkType = packet.linkType();
         int start = linkType == LINK_PPP || linkType == LINK_PPP_HDLC
                 ? afterPpp(packet.data())
@@ -95,7 +94,8 @@ final class PacketDecoder {
         at += UDP_HEADER;
         return switch (port) {
             case VXLAN_PORT, LINUX_VXLAN_PORT -> afterEthernet(data, at + TUNNEL_HEADER);
-            case GENEVE_PORT -> afterProtocolType(data, at + 2, at + TUNNEL_HEADER + (data.get(at) & 0x3f) * Integer.BYTES);
+            case GENEVE_PORT ->
+                afterProtocolType(data, at + 2, at + TUNNEL_HEADER + (data.get(at) & 0x3f) * Integer.BYTES);
             default -> IpPacket.NOT_IP;
         };
     }

@@ -116,7 +116,8 @@ final class PcapngFormat implements PacketFile.Format {
     private Packet simplePacket(ByteBuffer block) {
         int original = Math.max(block.getInt(0), 0);
         int captured = Math.min(original, block.limit() - Integer.BYTES);
-        return new Packet(source(0).linkType(), Instant.EPOCH, block.slice(Integer.BYTES, captured), original - captured);
+        return new Packet(
+                source(0).linkType(), Instant.EPOCH, block.slice(Integer.BYTES, captured), original - captured);
     }
 
     private Interface source(int id) {

@@ -60,8 +60,10 @@ class RequestRules implements BoundaryScanner.Rules {
     @Override
     public boolean isSuccessor(ByteBuffer bytes, int at, int previousAt) {
         return checks.isRequestStart(bytes, at)
-                || (FrameChecks.isRequestHeader(bytes, at) && bytes.getShort(at + 12) == bytes.getShort(previousAt + 12)
-                        && FrameChecks.follows(FrameChecks.correlationId(bytes, at), FrameChecks.correlationId(bytes, previousAt)));
+                || (FrameChecks.isRequestHeader(bytes, at)
+                        && bytes.getShort(at + 12) == bytes.getShort(previousAt + 12)
+                        && FrameChecks.follows(
+                                FrameChecks.correlationId(bytes, at), FrameChecks.correlationId(bytes, previousAt)));
     }
 
     @Override
@@ -85,14 +87,18 @@ class RequestRules implements BoundaryScanner.Rules {
             return true;
         }
         // Zero is too common in payloads to count as an echo.
-        if (scanner.isComplete() && (scanner.coversAll() || isFinal) && echoes.contains(id) && (id != 0 || scanner.decodes())) {
+        if (scanner.isComplete()
+                && (scanner.coversAll() || isFinal)
+                && echoes.contains(id)
+                && (id != 0 || scanner.decodes())) {
             return true;
         }
         if (phase == Phase.OPEN || (!isFinal && !scanner.endsExactly())) {
             return false;
         }
         ByteBuffer clientId = FrameChecks.clientId(bytes, 0);
-        // Only a proxy changes the client id on a connection, so another id most likely belongs to a frame in a record value.
+        // Only a proxy changes the client id on a connection, so another id most likely belongs to a frame in a record
+        // value.
         if (previous != null && !clientId.equals(FrameChecks.clientId(previous, 0))) {
             return false;
         }
@@ -101,7 +107,9 @@ class RequestRules implements BoundaryScanner.Rules {
             if (scanner.decodes() || ((isReadable || isToBroker) && scanner.isChained() && isContinuedByNext(bytes))) {
                 return true;
             }
-            if (isFinal && scanner.startsSegment() && (isReadable || continues || (isToBroker && scanner.endsExactly()))) {
+            if (isFinal
+                    && scanner.startsSegment()
+                    && (isReadable || continues || (isToBroker && scanner.endsExactly()))) {
                 return true;
             }
         }
@@ -134,6 +142,10 @@ class RequestRules implements BoundaryScanner.Rules {
                 return false;
             }
         }
-        return StandardCharsets.UTF_8.decode(clientId.slice(Short.BYTES, length)).toString().indexOf('\ufffd') < 0;
+        return StandardCharsets.UTF_8
+                        .decode(clientId.slice(Short.BYTES, length))
+                        .toString()
+                        .indexOf('\ufffd')
+                < 0;
     }
 }

@@ -73,9 +73,11 @@ final class ResponseRules implements BoundaryScanner.Rules {
         }
         RequestId request = matcher.inFlight(id);
         if (request == null || checks.hasResponseCodec(request)) {
-            return (scanner.endsExactly() || phase == Phase.CUT || (phase == Phase.EXPIRED && scanner.coversAll())) && scanner.decodes();
+            return (scanner.endsExactly() || phase == Phase.CUT || (phase == Phase.EXPIRED && scanner.coversAll()))
+                    && scanner.decodes();
         }
-        return (scanner.startsSegment() && scanner.endsExactly()) || (scanner.isChained() && scanner.coversAll() && isFollowedByLaterResponse(bytes));
+        return (scanner.startsSegment() && scanner.endsExactly())
+                || (scanner.isChained() && scanner.coversAll() && isFollowedByLaterResponse(bytes));
     }
 
     private boolean isFollowedByLaterResponse(ByteBuffer bytes) {

@@ -183,7 +183,8 @@ final class TcpConnection {
         deliver(receiver, now, false);
         if (isClosed()) {
             // A reset without an acknowledgment number does not show whether the peer's last packets are still to come.
-            boolean isComplete = directions[0].isDrained() && directions[1].isDrained() && (reset == null || reset.hasAck());
+            boolean isComplete =
+                    directions[0].isDrained() && directions[1].isDrained() && (reset == null || reset.hasAck());
             if (isComplete || now.isAfter(lastArrival, CaptureTime.REORDER_MILLIS)) {
                 finish(Kind.RESPONSE_MISSING, now);
             }
@@ -249,7 +250,8 @@ final class TcpConnection {
         if (direction.isAnchored()) {
             ByteBuffer none = ByteBuffer.allocate(0);
             TcpSegment lost = new TcpSegment(endpoints[side], endpoints[1 - side], (int) start, 0, 0, none, 0, time);
-            receiver.accept(side, new Chunk(start, none, (int) Math.min(end - start, Integer.MAX_VALUE), lost, now), now);
+            receiver.accept(
+                    side, new Chunk(start, none, (int) Math.min(end - start, Integer.MAX_VALUE), lost, now), now);
         }
     }
 

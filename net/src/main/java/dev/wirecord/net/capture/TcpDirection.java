@@ -38,7 +38,9 @@ final class TcpDirection {
 
     /** Returns the number of a segment's bytes that come too late, because a later segment was taken for the start of the stream. */
     int bytesBeforeStart(TcpSegment segment) {
-        return isAnchored ? (int) Math.max(0, Math.min(segment.length(), first - stream.offsetOf(segment.sequence()))) : 0;
+        return isAnchored
+                ? (int) Math.max(0, Math.min(segment.length(), first - stream.offsetOf(segment.sequence())))
+                : 0;
     }
 
     long queuedBytes() {
@@ -77,7 +79,9 @@ final class TcpDirection {
     /** Returns whether a SYN with this sequence number opened this stream, and not a new one. */
     boolean startsAt(int sequence) {
         long offset = stream.offsetOf(sequence);
-        return origin != NONE ? (int) origin == sequence : !isStarted || (offset <= next() + 1 && offset > next() - (1 << 16));
+        return origin != NONE
+                ? (int) origin == sequence
+                : !isStarted || (offset <= next() + 1 && offset > next() - (1 << 16));
     }
 
     /** Returns the distance of a sequence number from the next byte; 0 if the stream has not started. */
@@ -136,8 +140,7 @@ final class TcpDirection {
         return peers.hasAck() && offset - next() <= MAX_WINDOW ? Math.min(offset, end) : Long.MIN_VALUE;
     }
 
-    @Nullable
-    Chunk peek() {
+    @Nullable Chunk peek() {
         return stream.peek();
     }
 

@@ -15,12 +15,18 @@ record TcpEndpoint(int word0, int word1, int word2, int word3, int port) {
             return new TcpEndpoint(0, 0, 0xffff, bytes.getInt(12 + index * Integer.BYTES), port);
         }
         int at = 8 + index * 16;
-        return new TcpEndpoint(bytes.getInt(at), bytes.getInt(at + 4), bytes.getInt(at + 8), bytes.getInt(at + 12), port);
+        return new TcpEndpoint(
+                bytes.getInt(at), bytes.getInt(at + 4), bytes.getInt(at + 8), bytes.getInt(at + 12), port);
     }
 
     /** Returns {@code host:port}. This is not {@code toString}, which the browser script would have to include. */
     String address() {
-        byte[] bytes = ByteBuffer.allocate(16).putInt(word0).putInt(word1).putInt(word2).putInt(word3).array();
+        byte[] bytes = ByteBuffer.allocate(16)
+                .putInt(word0)
+                .putInt(word1)
+                .putInt(word2)
+                .putInt(word3)
+                .array();
         try {
             String host = InetAddress.getByAddress(bytes).getHostAddress();
             return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -16,7 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param missing the number of payload bytes that the snap length cut off
  * @param time the capture timestamp
  */
-record TcpSegment(TcpEndpoint source, TcpEndpoint destination, int sequence, int ack, int flags, ByteBuffer payload, int missing, Instant time) {
+record TcpSegment(
+        TcpEndpoint source,
+        TcpEndpoint destination,
+        int sequence,
+        int ack,
+        int flags,
+        ByteBuffer payload,
+        int missing,
+        Instant time) {
 
     static final int FIN = 1;
     static final int SYN = 2;

@@ -32,7 +32,8 @@ final class TcpStream {
         int added = 0;
         for (long to = chunk.end(), from = Math.max(chunk.offset(), next); to > from; ) {
             Map.Entry<Long, Chunk> before = queue.lowerEntry(to);
-            long start = before == null ? from : Math.max(from, before.getValue().end());
+            long start =
+                    before == null ? from : Math.max(from, before.getValue().end());
             if (start < to) {
                 queue.put(start, chunk.slice(start, to));
                 added++;
@@ -43,8 +44,7 @@ final class TcpStream {
     }
 
     /** Returns the first queued chunk, which follows a gap if its offset is not {@link #next}. */
-    @Nullable
-    Chunk peek() {
+    @Nullable Chunk peek() {
         Map.Entry<Long, Chunk> first = queue.firstEntry();
         return first == null ? null : first.getValue();
     }

@@ -54,12 +54,15 @@ final class UnidentifiedTraffic {
         if (capturedBytes + missingBytes <= 2) {
             return;
         }
-        int client = knownClient >= 0 ? knownClient : responses[0] > 1 && !tcp.direction(1).isSeen() ? 1 : guessClient(tcp, events);
+        int client = knownClient >= 0
+                ? knownClient
+                : responses[0] > 1 && !tcp.direction(1).isSeen() ? 1 : guessClient(tcp, events);
         boolean isOneWay = !tcp.direction(client).isSeen();
         Kind kind = hasTlsRecord ? Kind.TLS : isOneWay ? Kind.RESPONSES_ONLY : Kind.AMBIGUOUS_START;
         String detail = hasTlsRecord
                 ? KafkaConnection.TLS_DETAIL
-                : (isOneWay ? "only responses were captured: " : "ambiguous start, no request found: ") + capturedBytes + " bytes skipped";
+                : (isOneWay ? "only responses were captured: " : "ambiguous start, no request found: ") + capturedBytes
+                        + " bytes skipped";
         TcpEndpoint broker = tcp.endpoint(1 - client);
         CaptureEvent event = CaptureEvent.of(kind, firstTime, tcp.endpoint(client), broker, detail, capturedBytes);
         if (!hasTlsRecord && (hasNearMiss || (isOneWay && responses[1 - client] > 1))) {

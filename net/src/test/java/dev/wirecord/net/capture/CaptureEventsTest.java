@@ -14,9 +14,6 @@ import static dev.wirecord.net.capture.TestFrames.heartbeat;
 import static dev.wirecord.net.capture.TestFrames.heartbeatResponse;
 import static dev.wirecord.net.capture.TestFrames.hex;
 import static dev.wirecord.net.capture.TestFrames.int16;
-import static dev.wirecord.net.capture.TestFrames.int32;
-import static dev.wirecord.net.capture.TestFrames.request;
-import static dev.wirecord.net.capture.TestFrames.string;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,7 +41,14 @@ class CaptureEventsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 20, RESET_BY_BROKER", "0, 20, RESET_BY_CLIENT", "0, 4, RESET_BY_CLIENT", "1, 17, CLOSED_BY_BROKER", "0, 17, CLOSED_BY_CLIENT", "1, 16, END_OF_CAPTURE"})
+    @CsvSource({
+        "1, 20, RESET_BY_BROKER",
+        "0, 20, RESET_BY_CLIENT",
+        "0, 4, RESET_BY_CLIENT",
+        "1, 17, CLOSED_BY_BROKER",
+        "0, 17, CLOSED_BY_CLIENT",
+        "1, 16, END_OF_CAPTURE"
+    })
     void anInFlightRequestHasTheOutcomeOfItsConnection(int side, int flags, Kind outcome) {
         Listing listing = Listing.of(inFlight().flags(side, 2, flags));
 
@@ -59,7 +63,11 @@ class CaptureEventsTest {
     void aResponseWithAnUnknownCorrelationIdIsReported() {
         Listing listing = Listing.of(inFlight().send(BROKER, 3, heartbeatResponse(7)));
 
-        assertEquals(List.of("UNMATCHED_RESPONSE: response of 10 bytes with correlation id 7 matches no request", "1 END_OF_CAPTURE"), listing.lines());
+        assertEquals(
+                List.of(
+                        "UNMATCHED_RESPONSE: response of 10 bytes with correlation id 7 matches no request",
+                        "1 END_OF_CAPTURE"),
+                listing.lines());
         assertEquals(OptionalInt.of(7), listing.events().get(0).correlationId());
         assertEquals(10, listing.events().get(0).bytes());
         assertEquals(List.of("1 response matches no request."), listing.warnings());
@@ -68,29 +76,48 @@ class CaptureEventsTest {
     @Test
     void aLostRequestCostsOnlyItsExchange() {
         TcpScript tcp = new TcpScript().connect(0).heartbeats(1, 1);
-        tcp.send(CLIENT, 6000, heartbeat(2)).lost().send(BROKER, 6002, heartbeatResponse(2)).heartbeats(3, 4);
+        tcp.send(CLIENT, 6000, heartbeat(2))
+                .lost()
+                .send(BROKER, 6002, heartbeatResponse(2))
+                .heartbeats(3, 4);
 
         Listing listing = Listing.of(tcp);
 
-        assertEquals(List.of("1 in 2 ms", "GAP: 27 bytes from the client missing from the capture",
-                "UNMATCHED_RESPONSE: response of 10 bytes with correlation id 2 matches no request", "3 in 2 ms", "4 in 2 ms"), listing.lines());
-        assertEquals("27 bytes of Kafka traffic are missing, because packets were lost or truncated.", listing.warnings().get(0));
+        assertEquals(
+                List.of(
+                        "1 in 2 ms",
+                        "GAP: 27 bytes from the client missing from the capture",
+                        "UNMATCHED_RESPONSE: response of 10 bytes with correlation id 2 matches no request",
+                        "3 in 2 ms",
+                        "4 in 2 ms"),
+                listing.lines());
+        assertEquals(
+                "27 bytes of Kafka traffic are missing, because packets were lost or truncated.",
+                listing.warnings().get(0));
     }
 
     @Test
     void aLostLastResponseIsDetectedByItsAcknowledgment() {
         TcpScript tcp = inFlight().send(BROKER, 3, heartbeatResponse(1)).lost().flags(CLIENT, 4, ACK);
 
-        assertEquals(List.of("GAP: 10 bytes from the broker missing from the capture", "1 RESPONSE_MISSING"), Listing.of(tcp).lines());
+        assertEquals(
+                List.of("GAP: 10 bytes from the broker missing from the capture", "1 RESPONSE_MISSING"),
+                Listing.of(tcp).lines());
     }
 
     @Test
     void aGapDelaysExchangesOnlyByTheReorderWindow() throws IOException {
-        byte[] file = inFlight().send(BROKER, 3, heartbeatResponse(1)).lost().heartbeats(2, 5000).pcap();
+        byte[] file = inFlight()
+                .send(BROKER, 3, heartbeatResponse(1))
+                .lost()
+                .heartbeats(2, 5000)
+                .pcap();
         ByteArrayInputStream in = new ByteArrayInputStream(file);
         try (CaptureReader reader = new CaptureReader(in, Listing.REGISTRY)) {
             assertEquals(Optional.empty(), reader.next().orElseThrow().answer());
-            assertEquals(Optional.of(Duration.ofMillis(2)), reader.next().orElseThrow().latency());
+            assertEquals(
+                    Optional.of(Duration.ofMillis(2)),
+                    reader.next().orElseThrow().latency());
             assertTrue(in.available() > file.length / 2);
         }
     }
@@ -100,7 +127,9 @@ class CaptureEventsTest {
         TcpScript tcp = inFlight().send(BROKER, 3, heartbeatResponse(1)).lost();
         tcp.send(CLIENT, 100, heartbeat(1)).send(BROKER, 102, heartbeatResponse(1));
 
-        assertEquals(List.of("1 RESPONSE_MISSING", "1 in 2 ms"), Listing.of(tcp).lines().subList(1, 3));
+        assertEquals(
+                List.of("1 RESPONSE_MISSING", "1 in 2 ms"),
+                Listing.of(tcp).lines().subList(1, 3));
     }
 
     @Test
@@ -116,24 +145,41 @@ class CaptureEventsTest {
     void failedConnectsAreEventsOnBrokerPortsAndCountedElsewhere() {
         List<Sent> packets = new ArrayList<>();
         for (int port : new int[] {9092, 19092, 80}) {
-            packets.addAll(new TcpScript(40001, port, 1, 0).flags(CLIENT, 0, SYN).flags(BROKER, 1, RST | ACK).packets);
+            packets.addAll(
+                    new TcpScript(40001, port, 1, 0).flags(CLIENT, 0, SYN).flags(BROKER, 1, RST | ACK).packets);
             List<Sent> syn = new TcpScript(40002, port, 1, 0).flags(CLIENT, 2, SYN).packets;
             packets.addAll(List.of(syn.get(0), syn.get(0).at(1002)));
         }
-        packets.addAll(new TcpScript(40003, 19092, 1, 1).connect(2000).heartbeats(1, 1).flags(BROKER, 4000, RST | ACK).packets);
+        packets.addAll(new TcpScript(40003, 19092, 1, 1)
+                .connect(2000)
+                .heartbeats(1, 1)
+                .flags(BROKER, 4000, RST | ACK)
+                .packets);
 
         Listing listing = Listing.of(TcpScript.pcap(packets));
 
         assertEquals(
-                List.of("CONNECTION_REFUSED 9092", "CONNECTION_REFUSED 19092", "RESPONDED 19092", "CONNECTION_RESET 19092", "CONNECT_NO_REPLY 9092", "CONNECT_NO_REPLY 19092"),
-                listing.events().stream().map(event -> event.kind() + event.broker().replace("192.0.2.2:", " ")).toList());
-        assertEquals("CONNECTION_RESET: connection reset by the broker", listing.lines().get(3));
+                List.of(
+                        "CONNECTION_REFUSED 9092",
+                        "CONNECTION_REFUSED 19092",
+                        "RESPONDED 19092",
+                        "CONNECTION_RESET 19092",
+                        "CONNECT_NO_REPLY 9092",
+                        "CONNECT_NO_REPLY 19092"),
+                listing.events().stream()
+                        .map(event -> event.kind() + event.broker().replace("192.0.2.2:", " "))
+                        .toList());
+        assertEquals(
+                "CONNECTION_RESET: connection reset by the broker",
+                listing.lines().get(3));
         assertEquals(List.of("2 connection attempts failed on ports without Kafka traffic."), listing.warnings());
     }
 
     @Test
     void tlsIsReportedWithAndWithoutItsHandshake() {
-        for (TcpScript tcp : List.of(new TcpScript().connect(0).send(CLIENT, 1, hex("16030100010100"), 1), new TcpScript().send(CLIENT, 1, hex("17030300020102")))) {
+        for (TcpScript tcp : List.of(
+                new TcpScript().connect(0).send(CLIENT, 1, hex("16030100010100"), 1),
+                new TcpScript().send(CLIENT, 1, hex("17030300020102")))) {
             Listing listing = Listing.of(tcp);
 
             assertEquals(List.of("TLS: TLS connection, which cannot be decoded"), listing.lines());
@@ -147,16 +193,28 @@ class CaptureEventsTest {
         Listing elsewhere = Listing.of(new TcpScript(40000, 80, 1, 1).connect(0).send(CLIENT, 1, http));
 
         assertEquals(new Listing(List.of(), List.of("1 connection without Kafka requests was skipped.")), elsewhere);
-        assertEquals(List.of("MALFORMED_FRAME: the connection does not start with a Kafka request"), Listing.of(new TcpScript().connect(0).send(CLIENT, 1, http)).lines());
+        assertEquals(
+                List.of("MALFORMED_FRAME: the connection does not start with a Kafka request"),
+                Listing.of(new TcpScript().connect(0).send(CLIENT, 1, http)).lines());
     }
 
     @Test
     void readingResumesAfterAMalformedFrame() {
-        TcpScript tcp = new TcpScript().connect(0).heartbeats(1, 1).send(CLIENT, 4000, hex("ffffffff01")).heartbeats(2, 2);
+        TcpScript tcp = new TcpScript()
+                .connect(0)
+                .heartbeats(1, 1)
+                .send(CLIENT, 4000, hex("ffffffff01"))
+                .heartbeats(2, 2);
         tcp.send(CLIENT, 7000, frame(int16(0))).heartbeats(3, 3);
 
-        assertEquals(List.of("1 in 2 ms", "MALFORMED_FRAME: frame size must be between 0 and 104857600", "2 in 2 ms",
-                "MALFORMED_FRAME: malformed request header in a frame of 6 bytes", "3 in 2 ms"), Listing.of(tcp).lines());
+        assertEquals(
+                List.of(
+                        "1 in 2 ms",
+                        "MALFORMED_FRAME: frame size must be between 0 and 104857600",
+                        "2 in 2 ms",
+                        "MALFORMED_FRAME: malformed request header in a frame of 6 bytes",
+                        "3 in 2 ms"),
+                Listing.of(tcp).lines());
     }
 
     @ParameterizedTest
@@ -182,8 +240,13 @@ class CaptureEventsTest {
         assertEquals(Kind.REQUESTS_ONLY, reader.nextEvent().orElseThrow().kind());
         assertTrue(in.available() > file.length / 2);
         Listing rest = Listing.of(reader);
-        assertEquals(IntStream.rangeClosed(2, 5000).mapToObj(n -> n + " REQUESTS_ONLY").toList(), rest.lines());
-        assertEquals(List.of("1 connection has only requests; capture both directions to see responses."), rest.warnings());
+        assertEquals(
+                IntStream.rangeClosed(2, 5000)
+                        .mapToObj(n -> n + " REQUESTS_ONLY")
+                        .toList(),
+                rest.lines());
+        assertEquals(
+                List.of("1 connection has only requests; capture both directions to see responses."), rest.warnings());
     }
 
     @Test
@@ -191,7 +254,9 @@ class CaptureEventsTest {
         TcpScript tcp = new TcpScript().connect(0);
         IntStream.rangeClosed(1, ExchangeMatcher.MAX_IN_FLIGHT + 1).forEach(n -> tcp.send(CLIENT, 1, heartbeat(n)));
 
-        assertEquals(List.of("1 RESPONSE_MISSING", "2 END_OF_CAPTURE"), Listing.of(tcp).lines().subList(0, 2));
+        assertEquals(
+                List.of("1 RESPONSE_MISSING", "2 END_OF_CAPTURE"),
+                Listing.of(tcp).lines().subList(0, 2));
     }
 
     @Test
@@ -205,7 +270,8 @@ class CaptureEventsTest {
         Listing listing = Listing.of(tcp.send(BROKER, 3, heartbeatResponse(1)));
 
         assertEquals(responded(1, 1), listing.lines());
-        assertEquals(List.of(flood + " connection attempts failed on ports without Kafka traffic."), listing.warnings());
+        assertEquals(
+                List.of(flood + " connection attempts failed on ports without Kafka traffic."), listing.warnings());
     }
 
     @Test
@@ -213,13 +279,19 @@ class CaptureEventsTest {
         TcpScript tcp = inFlight();
         tcp.packets.addAll(List.of(tcp.packets.get(0).at(2), tcp.packets.get(1).at(2)));
 
-        assertEquals(responded(1, 1), Listing.of(tcp.send(BROKER, 3, heartbeatResponse(1))).lines());
+        assertEquals(
+                responded(1, 1),
+                Listing.of(tcp.send(BROKER, 3, heartbeatResponse(1))).lines());
     }
 
     @ParameterizedTest
     @CsvSource({"1000, true", "900, true", "-500000000, true", "-500000000, false", "500000000, false"})
     void aPortCanBeReused(int sequence, boolean hasHandshake) {
-        TcpScript first = new TcpScript().connect(0).heartbeats(1, 1).flags(CLIENT, 4000, FIN | ACK).flags(BROKER, 4000, FIN | ACK);
+        TcpScript first = new TcpScript()
+                .connect(0)
+                .heartbeats(1, 1)
+                .flags(CLIENT, 4000, FIN | ACK)
+                .flags(BROKER, 4000, FIN | ACK);
         TcpScript second = new TcpScript(40000, 9092, sequence, sequence + 4000);
         first.packets.addAll((hasHandshake ? second.connect(5000) : second).heartbeats(2, 3).packets);
 
@@ -229,10 +301,18 @@ class CaptureEventsTest {
     @ParameterizedTest
     @ValueSource(ints = {FIN | ACK, RST | ACK, RST})
     void dataMayFollowTheEndOfItsConnection(int flags) {
-        TcpScript tcp = new TcpScript().connect(0).heartbeats(1, 1).flags(CLIENT, 3003, flags).flags(BROKER, 3003, flags);
+        TcpScript tcp = new TcpScript()
+                .connect(0)
+                .heartbeats(1, 1)
+                .flags(CLIENT, 3003, flags)
+                .flags(BROKER, 3003, flags);
         Collections.reverse(tcp.packets.subList(3, tcp.packets.size()));
         tcp.packets.addAll(List.copyOf(tcp.packets.subList(3, tcp.packets.size())));
 
-        assertEquals(responded(1, 1), Listing.of(tcp).lines().stream().filter(line -> !line.startsWith("CONNECTION_RESET")).toList());
+        assertEquals(
+                responded(1, 1),
+                Listing.of(tcp).lines().stream()
+                        .filter(line -> !line.startsWith("CONNECTION_RESET"))
+                        .toList());
     }
 }

@@ -1,20 +1,10 @@
 package dev.wirecord.net.capture;
 
 import static dev.wirecord.net.capture.Listing.responded;
-import static dev.wirecord.net.capture.TcpScript.ACK;
-import static dev.wirecord.net.capture.TcpScript.BROKER;
-import static dev.wirecord.net.capture.TcpScript.CLIENT;
-import static dev.wirecord.net.capture.TcpScript.FIN;
-import static dev.wirecord.net.capture.TcpScript.RST;
-import static dev.wirecord.net.capture.TcpScript.SYN;
-import static dev.wirecord.net.capture.TestFrames.ascii;
 import static dev.wirecord.net.capture.TestFrames.concat;
-import static dev.wirecord.net.capture.TestFrames.frame;
 import static dev.wirecord.net.capture.TestFrames.hex;
 import static dev.wirecord.net.capture.TestFrames.int16;
 import static dev.wirecord.net.capture.TestFrames.int32;
-import static dev.wirecord.net.capture.TestFrames.request;
-import static dev.wirecord.net.capture.TestFrames.string;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,7 +46,15 @@ class CaptureFilesTest {
 
     private static byte[] ipv6(int protocol, int from, int to, byte[] payload) {
         String prefix = "20010db8 00000000 00000000";
-        return concat(hex("60000000"), int16(payload.length), int16(protocol << 8 | 64), hex(prefix), int32(from), hex(prefix), int32(to), payload);
+        return concat(
+                hex("60000000"),
+                int16(payload.length),
+                int16(protocol << 8 | 64),
+                hex(prefix),
+                int32(from),
+                hex(prefix),
+                int32(to),
+                payload);
     }
 
     private static byte[] asIpv6(byte[] ip) {
@@ -75,11 +73,17 @@ class CaptureFilesTest {
                 link("IP-in-IP, RFC 2003", 101, ip -> TcpScript.ipv4(4, 8, 9, ip)),
                 link("IPv6 in IPv4", 101, ip -> TcpScript.ipv4(41, 8, 9, asIpv6(ip))),
                 link("IPv4 in IPv6", 101, ip -> ipv6(4, 8, 9, ip)),
-                link("GRE with a key, RFC 2890", 101, ip -> TcpScript.ipv4(47, 8, 9, concat(hex("2000 0800 00000007"), ip))),
+                link(
+                        "GRE with a key, RFC 2890",
+                        101,
+                        ip -> TcpScript.ipv4(47, 8, 9, concat(hex("2000 0800 00000007"), ip))),
                 link("PPP", 9, ip -> concat(hex("ff03 0021"), ip)),
                 link("802.1ad", 1, ip -> concat(hex(MACS + "88a8 0001 8100 0002 0800"), ip)),
                 link("IPv6", 229, CaptureFilesTest::asIpv6),
-                link("segmentation offload", 101, ip -> ByteBuffer.wrap(ip).putShort(2, (short) 0).array()));
+                link(
+                        "segmentation offload",
+                        101,
+                        ip -> ByteBuffer.wrap(ip).putShort(2, (short) 0).array()));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -89,7 +93,9 @@ class CaptureFilesTest {
 
         assertEquals(responded(1, 4), listing.lines());
         assertEquals(List.of(), listing.warnings());
-        assertEquals(name.startsWith("IPv6") ? "[2001:db8:0:0:0:0:0:2]:9092" : "192.0.2.2:9092", listing.events().get(0).broker());
+        assertEquals(
+                name.startsWith("IPv6") ? "[2001:db8:0:0:0:0:0:2]:9092" : "192.0.2.2:9092",
+                listing.events().get(0).broker());
     }
 
     @ParameterizedTest(name = "{0}")
@@ -100,7 +106,8 @@ class CaptureFilesTest {
         for (int round = 0; round < 500; round++) {
             byte[] file = round % 2 == 0 ? TcpScript.pcap(PACKETS, type, wrap) : pcapng(PACKETS);
             for (int i = 0; i < 4; i++) {
-                file[random.nextInt(file.length)] = (byte) (random.nextBoolean() ? random.nextInt() : random.nextInt(32));
+                file[random.nextInt(file.length)] =
+                        (byte) (random.nextBoolean() ? random.nextInt() : random.nextInt(32));
             }
             try {
                 read += Listing.of(file).exchanges().size();
@@ -117,11 +124,16 @@ class CaptureFilesTest {
 
     @Test
     void skippedPacketsAreCounted() {
-        assertEquals(List.of("Link type 239 (NFLOG) is not supported: 11 packets were skipped."), warnings(239, ip -> ip));
+        assertEquals(
+                List.of("Link type 239 (NFLOG) is not supported: 11 packets were skipped."), warnings(239, ip -> ip));
         assertEquals(List.of("Link type 147 is not supported: 11 packets were skipped."), warnings(147, ip -> ip));
-        assertEquals(List.of("11 IP fragments were skipped: fragments are not reassembled."), warnings(101, ip -> ByteBuffer.wrap(ip).put(6, (byte) 0x20).array()));
+        assertEquals(
+                List.of("11 IP fragments were skipped: fragments are not reassembled."),
+                warnings(101, ip -> ByteBuffer.wrap(ip).put(6, (byte) 0x20).array()));
         assertEquals(List.of("11 packets that are not TCP were skipped."), warnings(101, ip -> udp(53, "", ip)));
-        assertEquals(List.of("11 packets with a truncated or invalid IP or TCP header could not be read."), warnings(101, ip -> Arrays.copyOf(ip, 30)));
+        assertEquals(
+                List.of("11 packets with a truncated or invalid IP or TCP header could not be read."),
+                warnings(101, ip -> Arrays.copyOf(ip, 30)));
     }
 
     private static byte[] block(int type, byte[]... parts) {
@@ -137,21 +149,31 @@ class CaptureFilesTest {
         for (Sent packet : packets) {
             long micros = TcpScript.START.plusMillis(packet.millis()).toEpochMilli() * 1000;
             byte[] ip = packet.ip().array();
-            file.writeBytes(block(6, int32(0), int32((int) (micros >> 32)), int32((int) micros), int32(ip.length), int32(ip.length), ip));
+            file.writeBytes(block(
+                    6,
+                    int32(0),
+                    int32((int) (micros >> 32)),
+                    int32((int) micros),
+                    int32(ip.length),
+                    int32(ip.length),
+                    ip));
         }
         return file.toByteArray();
     }
 
     @Test
     void aTruncatedFileIsReportedWithItsOffset() {
-        for (Function<List<Sent>, byte[]> format : List.<Function<List<Sent>, byte[]>>of(TcpScript::pcap, CaptureFilesTest::pcapng)) {
+        for (Function<List<Sent>, byte[]> format :
+                List.<Function<List<Sent>, byte[]>>of(TcpScript::pcap, CaptureFilesTest::pcapng)) {
             byte[] file = format.apply(PACKETS);
             int lastRecord = format.apply(PACKETS.subList(0, PACKETS.size() - 1)).length;
             for (int length = lastRecord + 1; length < file.length; length++) {
                 Listing listing = Listing.of(Arrays.copyOf(file, length));
 
                 assertEquals("4 END_OF_CAPTURE", listing.lines().get(3));
-                assertEquals(List.of("The capture is truncated: reading stopped at byte " + lastRecord + "."), listing.warnings());
+                assertEquals(
+                        List.of("The capture is truncated: reading stopped at byte " + lastRecord + "."),
+                        listing.warnings());
             }
         }
     }
@@ -172,13 +194,16 @@ class CaptureFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "8 | 0 | 0 | the pcapng section header has no byte-order magic",
-        "52 | 12 | 48 | block length must be between 32 and 16777216, but was 12",
-        "44 | 24 | 28 | trailing block length must be 20, but was 24",
-        "56 | 1 | 48 | interface id must be less than 1, but was 1",
-        "60 | -1 | 48 | packet timestamp is out of range",
-        "68 | 41 | 48 | captured packet length must be between 0 and 40, but was 41"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "8 | 0 | 0 | the pcapng section header has no byte-order magic",
+                "52 | 12 | 48 | block length must be between 32 and 16777216, but was 12",
+                "44 | 24 | 28 | trailing block length must be 20, but was 24",
+                "56 | 1 | 48 | interface id must be less than 1, but was 1",
+                "60 | -1 | 48 | packet timestamp is out of range",
+                "68 | 41 | 48 | captured packet length must be between 0 and 40, but was 41"
+            })
     void aMalformedPcapngBlockIsAnError(int index, int value, int offset, String reason) {
         byte[] file = ByteBuffer.wrap(pcapng(PACKETS)).putInt(index, value).array();
 
@@ -190,19 +215,26 @@ class CaptureFilesTest {
 
     /** The files split exchanges between request and response. */
     private static List<byte[]> rotated() {
-        return List.of(TcpScript.pcap(PACKETS.subList(0, 4)), TcpScript.pcap(PACKETS.subList(4, 6)), pcapng(PACKETS.subList(6, 8)), TcpScript.pcap(PACKETS.subList(8, 11)));
+        return List.of(
+                TcpScript.pcap(PACKETS.subList(0, 4)),
+                TcpScript.pcap(PACKETS.subList(4, 6)),
+                pcapng(PACKETS.subList(6, 8)),
+                TcpScript.pcap(PACKETS.subList(8, 11)));
     }
 
     @Test
     void concatenatedFilesAreOneCapture() {
-        assertEquals(responded(1, 4), Listing.of(concat(rotated().toArray(byte[][]::new))).lines());
+        assertEquals(
+                responded(1, 4),
+                Listing.of(concat(rotated().toArray(byte[][]::new))).lines());
     }
 
     @Test
     void rotatedFilesAreReadInTheOrderOfTheirPackets(@TempDir Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
         for (byte[] content : rotated()) {
-            files.add(Files.write(directory.resolve("ring" + files.size()), concat(content, new byte[files.size() == 1 ? 3 : 0])));
+            files.add(Files.write(
+                    directory.resolve("ring" + files.size()), concat(content, new byte[files.size() == 1 ? 3 : 0])));
         }
         files.add(Files.write(directory.resolve("empty"), new byte[0]));
         Collections.rotate(files, 3);
@@ -210,14 +242,18 @@ class CaptureFilesTest {
         Listing listing = Listing.of(CaptureReader.open(files, Listing.REGISTRY));
 
         assertEquals(responded(1, 4), listing.lines());
-        assertEquals(List.of(directory.resolve("ring1") + " is truncated: reading stopped at byte " + rotated().get(1).length + "."), listing.warnings());
+        assertEquals(
+                List.of(directory.resolve("ring1") + " is truncated: reading stopped at byte "
+                        + rotated().get(1).length + "."),
+                listing.warnings());
     }
 
     @Test
     void aFileThatIsNotACaptureIsNamed(@TempDir Path directory) throws IOException {
         List<Path> files = List.of(Files.writeString(directory.resolve("notes"), "some text"));
 
-        MalformedMessageException failure = assertThrows(MalformedMessageException.class, () -> Listing.of(CaptureReader.open(files, Listing.REGISTRY)));
+        MalformedMessageException failure = assertThrows(
+                MalformedMessageException.class, () -> Listing.of(CaptureReader.open(files, Listing.REGISTRY)));
 
         assertEquals(files.get(0) + ": not a pcap or pcapng file", failure.reason());
     }

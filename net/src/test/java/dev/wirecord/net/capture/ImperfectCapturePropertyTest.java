@@ -60,7 +60,15 @@ class ImperfectCapturePropertyTest {
     private record Expected(int port, Exchange original, long requestOffset, long responseOffset) {}
 
     enum Fault {
-        NONE, DROP, DUPLICATE, REORDER, TRUNCATE, SNAP_LENGTH, LATE_START, ALL, ALL_ONE_WAY
+        NONE,
+        DROP,
+        DUPLICATE,
+        REORDER,
+        TRUNCATE,
+        SNAP_LENGTH,
+        LATE_START,
+        ALL,
+        ALL_ONE_WAY
     }
 
     @BeforeAll
@@ -71,7 +79,12 @@ class ImperfectCapturePropertyTest {
             Programs.classicGroup(mock.address(), "group");
             Programs.admin(mock.address(), "admin");
             // A Fetch response inside one with the same correlation id could not be told from it after two gaps.
-            produceLookalikes(mock.address(), "produce", traffic.stream().filter(each -> each.id().apiKey() != ApiKeys.FETCH).toList());
+            produceLookalikes(
+                    mock.address(),
+                    "produce",
+                    traffic.stream()
+                            .filter(each -> each.id().apiKey() != ApiKeys.FETCH)
+                            .toList());
             Programs.produce(mock.address(), "other");
             consume(mock.address(), "produce");
             for (Exchange exchange : traffic) {
@@ -79,7 +92,8 @@ class ImperfectCapturePropertyTest {
             }
         }
         Map<String, List<Exchange>> byClient = new LinkedHashMap<>();
-        traffic.forEach(each -> byClient.computeIfAbsent(each.client(), any -> new ArrayList<>()).add(each));
+        traffic.forEach(each -> byClient.computeIfAbsent(each.client(), any -> new ArrayList<>())
+                .add(each));
         for (List<Exchange> connection : byClient.values()) {
             connection.sort(Comparator.comparingInt(each -> each.id().correlationId()));
             CONNECTIONS.add(connection);
@@ -90,24 +104,40 @@ class ImperfectCapturePropertyTest {
     private static void produceLookalikes(String broker, String topic, List<Exchange> frames) throws Exception {
         Random random = new Random(1);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", broker, "client.id", "lookalike-producer", "linger.ms", 0), new ByteArraySerializer(), new ByteArraySerializer())) {
+                Map.of("bootstrap.servers", broker, "client.id", "lookalike-producer", "linger.ms", 0),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
             for (int i = 0; i < LOOKALIKES; i++) {
                 ByteArrayOutputStream value = new ByteArrayOutputStream();
-                value.writeBytes(i % 3 == 0 ? TestFrames.hex("160303002a") : TestFrames.ascii(i % 3 == 1 ? "GET / HTTP/1.1\r\n" : ""));
+                value.writeBytes(
+                        i % 3 == 0
+                                ? TestFrames.hex("160303002a")
+                                : TestFrames.ascii(i % 3 == 1 ? "GET / HTTP/1.1\r\n" : ""));
                 value.writeBytes(new byte[random.nextInt(2000)]);
                 for (int count = random.nextInt(6); count >= 0; count--) {
                     Exchange embedded = frames.get(random.nextInt(frames.size()));
-                    value.writeBytes(bytes(i % 2 == 0 ? embedded.frame() : embedded.answer().orElse(embedded.frame())));
+                    value.writeBytes(bytes(
+                            i % 2 == 0 ? embedded.frame() : embedded.answer().orElse(embedded.frame())));
                 }
-                producer.send(new ProducerRecord<>(topic, 0, null, value.toByteArray())).get();
+                producer.send(new ProducerRecord<>(topic, 0, null, value.toByteArray()))
+                        .get();
             }
         }
     }
 
     private static void consume(String broker, String topic) throws Exception {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", broker, "client.id", "lookalike-consumer", "auto.offset.reset", "earliest", "max.partition.fetch.bytes", 5000),
-                new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                Map.of(
+                        "bootstrap.servers",
+                        broker,
+                        "client.id",
+                        "lookalike-consumer",
+                        "auto.offset.reset",
+                        "earliest",
+                        "max.partition.fetch.bytes",
+                        5000),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             assertEquals(LOOKALIKES, Await.records(consumer, LOOKALIKES).size());
         }
@@ -122,13 +152,19 @@ class ImperfectCapturePropertyTest {
     @ParameterizedTest
     @EnumSource
     void untouchedExchangesKeepTheirPairingAndLatency(Fault fault) {
-        List<List<Exchange>> others = CONNECTIONS.stream().filter(each -> !hasClientId(each, "lookalike")).toList();
+        List<List<Exchange>> others = CONNECTIONS.stream()
+                .filter(each -> !hasClientId(each, "lookalike"))
+                .toList();
         int untouched = 0;
         for (int seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed * 31L + fault.name().hashCode());
             List<Expected> expected = new ArrayList<>();
             List<Sent> sent = new ArrayList<>();
-            sent.addAll(packetize(connection(random.nextBoolean() ? "lookalike-producer" : "lookalike-consumer"), LOOKALIKE_PORT, random, expected));
+            sent.addAll(packetize(
+                    connection(random.nextBoolean() ? "lookalike-producer" : "lookalike-consumer"),
+                    LOOKALIKE_PORT,
+                    random,
+                    expected));
             for (int i = 1; i < 4; i++) {
                 sent.addAll(packetize(others.get(random.nextInt(others.size())), LOOKALIKE_PORT + i, random, expected));
             }
@@ -151,13 +187,17 @@ class ImperfectCapturePropertyTest {
 
     /** Returns a client's longest connection. */
     private static List<Exchange> connection(String clientId) {
-        return CONNECTIONS.stream().filter(each -> hasClientId(each, clientId)).max(Comparator.comparingInt(List::size)).orElseThrow();
+        return CONNECTIONS.stream()
+                .filter(each -> hasClientId(each, clientId))
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow();
     }
 
     /** Sends up to three requests back to back and then their responses, so that segments span frames. */
     private static List<Sent> packetize(List<Exchange> exchanges, int port, Random random, List<Expected> expected) {
         int wrapsSoon = -random.nextInt(2000);
-        TcpScript tcp = new TcpScript(port, random.nextBoolean() ? 9092 : 19000 + random.nextInt(1000), wrapsSoon, random.nextInt());
+        TcpScript tcp = new TcpScript(
+                port, random.nextBoolean() ? 9092 : 19000 + random.nextInt(1000), wrapsSoon, random.nextInt());
         int segmentSize = SEGMENT_SIZES[random.nextInt(SEGMENT_SIZES.length)];
         long millis = random.nextInt(100);
         tcp.connect(millis);
@@ -165,7 +205,11 @@ class ImperfectCapturePropertyTest {
             ByteArrayOutputStream[] streams = {new ByteArrayOutputStream(), new ByteArrayOutputStream()};
             for (int end = Math.min(exchanges.size(), i + 1 + random.nextInt(3)); i < end; i++) {
                 Exchange exchange = exchanges.get(i);
-                expected.add(new Expected(port, exchange, tcp.offsets[CLIENT] + streams[CLIENT].size(), tcp.offsets[BROKER] + streams[BROKER].size()));
+                expected.add(new Expected(
+                        port,
+                        exchange,
+                        tcp.offsets[CLIENT] + streams[CLIENT].size(),
+                        tcp.offsets[BROKER] + streams[BROKER].size()));
                 streams[CLIENT].writeBytes(bytes(exchange.frame()));
                 exchange.answer().ifPresent(response -> streams[BROKER].writeBytes(bytes(response)));
             }
@@ -173,7 +217,8 @@ class ImperfectCapturePropertyTest {
                 millis += random.nextInt(4) == 0 ? random.nextInt(3000) : 2;
                 byte[] stream = streams[side].toByteArray();
                 for (int at = 0; at < stream.length; ) {
-                    int end = Math.min(stream.length, at + (random.nextBoolean() ? segmentSize : 1 + random.nextInt(segmentSize)));
+                    int end = Math.min(
+                            stream.length, at + (random.nextBoolean() ? segmentSize : 1 + random.nextInt(segmentSize)));
                     millis += random.nextInt(2);
                     tcp.send(side, millis, Arrays.copyOfRange(stream, at, end));
                     at = end;
@@ -184,7 +229,8 @@ class ImperfectCapturePropertyTest {
             }
         }
         if (random.nextBoolean()) {
-            tcp.flags(CLIENT, millis, TcpScript.FIN | TcpScript.ACK).flags(BROKER, millis + 1, TcpScript.FIN | TcpScript.ACK);
+            tcp.flags(CLIENT, millis, TcpScript.FIN | TcpScript.ACK)
+                    .flags(BROKER, millis + 1, TcpScript.FIN | TcpScript.ACK);
         }
         return tcp.flags(CLIENT, millis + 1, TcpScript.ACK).packets;
     }
@@ -194,7 +240,8 @@ class ImperfectCapturePropertyTest {
         boolean isLate = fault == Fault.LATE_START || (isAll && random.nextBoolean());
         int percent = random.nextBoolean() ? 1 : 5;
         List<Sent> packets = new ArrayList<>(sent.subList(isLate ? random.nextInt(sent.size() / 2) : 0, sent.size()));
-        // Until one request has shown the client id, a frame in a record value that a gap follows is indistinguishable from a request.
+        // Until one request has shown the client id, a frame in a record value that a gap follows is indistinguishable
+        // from a request.
         Predicate<Sent> isHit = packet -> random.nextInt(100) < percent
                 && !(packet.port() == LOOKALIKE_PORT && (isLate || (packet.side() == CLIENT && packet.offset() < 150)));
         packets.removeIf(packet -> (fault == Fault.ALL_ONE_WAY && packet.side() == BROKER)
@@ -204,29 +251,35 @@ class ImperfectCapturePropertyTest {
                 : (isAll || fault == Fault.TRUNCATE) && isHit.test(packet)
                         ? packet.truncate(random.nextInt(packet.length() + 1))
                         : packet);
-        // Without a SYN, the first captured payload of a direction defines its start, so it stays in place.
+        // If its SYN is lost or late, the first payload of a direction defines its start, so it stays in place.
         Set<Sent> firsts = new HashSet<>(packets.stream()
                 .filter(packet -> packet.length() > 0)
-                .collect(Collectors.toMap(packet -> 2 * packet.port() + packet.side(), packet -> packet, (first, later) -> first))
+                .collect(Collectors.toMap(
+                        packet -> 2 * packet.port() + packet.side(), packet -> packet, (first, later) -> first))
                 .values());
         for (int i = packets.size() - 1; i >= 0; i--) {
             int later = Math.min(packets.size() - 1, i + 1 + random.nextInt(6));
             if ((isAll || fault == Fault.DUPLICATE) && random.nextInt(10) == 0) {
                 packets.add(later + 1, packets.get(i));
-            } else if (random.nextInt(10) == 0 && (fault == Fault.REORDER || (isAll && !firsts.contains(packets.get(i))))) {
+            } else if (random.nextInt(10) == 0
+                    && (isAll || fault == Fault.REORDER)
+                    && !firsts.contains(packets.get(i))) {
                 packets.add(later, packets.remove(i));
             }
         }
         return packets;
     }
 
-    private static int verify(List<Expected> expected, List<Sent> captured, Listing listing, Fault fault, String context) {
+    private static int verify(
+            List<Expected> expected, List<Sent> captured, Listing listing, Fault fault, String context) {
         Map<String, Exchange> listed = new HashMap<>();
         for (Exchange exchange : listing.exchanges()) {
             String key = exchange.client() + " " + exchange.id();
             assertNull(listed.put(key, exchange), () -> context + ": listed twice: " + key);
         }
-        Map<Integer, List<Sent>> byPort = captured.stream().sorted(Comparator.comparingLong(Sent::offset)).collect(Collectors.groupingBy(Sent::port));
+        Map<Integer, List<Sent>> byPort = captured.stream()
+                .sorted(Comparator.comparingLong(Sent::offset))
+                .collect(Collectors.groupingBy(Sent::port));
         int untouched = 0;
         for (Expected each : expected) {
             Exchange original = each.original();
@@ -234,12 +287,17 @@ class ImperfectCapturePropertyTest {
             Exchange actual = listed.remove(key);
             if (actual != null) {
                 assertTrue(isPrefix(actual.frame(), original.frame()), context + ": wrong request: " + key);
-                actual.answer().ifPresent(response -> assertTrue(isPrefix(response, original.answer().orElseThrow()), context + ": mispaired: " + key));
+                actual.answer()
+                        .ifPresent(response -> assertTrue(
+                                isPrefix(response, original.answer().orElseThrow()), context + ": mispaired: " + key));
             }
             List<Sent> packets = byPort.getOrDefault(each.port(), List.of());
             Optional<ByteBuffer> response = fault == Fault.ALL_ONE_WAY ? Optional.empty() : original.answer();
-            long requestTime = completionTime(packets, CLIENT, each.requestOffset(), original.frame().remaining());
-            long responseTime = response.map(frame -> completionTime(packets, BROKER, each.responseOffset(), frame.remaining())).orElse(0L);
+            long requestTime = completionTime(
+                    packets, CLIENT, each.requestOffset(), original.frame().remaining());
+            long responseTime = response.map(
+                            frame -> completionTime(packets, BROKER, each.responseOffset(), frame.remaining()))
+                    .orElse(0L);
             if (requestTime >= 0 && responseTime >= 0) {
                 untouched++;
                 String message = context + ": " + key;
@@ -247,7 +305,8 @@ class ImperfectCapturePropertyTest {
                 assertEquals(original.frame(), actual.frame(), message);
                 assertEquals(response, actual.answer(), message);
                 assertEquals(TcpScript.START.plusMillis(requestTime), actual.time(), message);
-                assertEquals(response.map(any -> Duration.ofMillis(responseTime - requestTime)), actual.latency(), message);
+                assertEquals(
+                        response.map(any -> Duration.ofMillis(responseTime - requestTime)), actual.latency(), message);
             }
         }
         assertEquals(Set.of(), listed.keySet(), context + ": invented");
@@ -255,7 +314,8 @@ class ImperfectCapturePropertyTest {
     }
 
     private static boolean isPrefix(ByteBuffer prefix, ByteBuffer frame) {
-        return prefix.remaining() <= frame.remaining() && prefix.equals(frame.slice().limit(prefix.remaining()));
+        return prefix.remaining() <= frame.remaining()
+                && prefix.equals(frame.slice().limit(prefix.remaining()));
     }
 
     /** Returns the time of a frame's last packet, or -1 if the capture lacks any of its bytes. */

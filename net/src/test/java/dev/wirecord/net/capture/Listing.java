@@ -50,7 +50,9 @@ record Listing(List<CaptureEvent> events, List<String> warnings) {
     private static String line(CaptureEvent event) {
         return event.exchange()
                 .map(exchange -> exchange.id().correlationId()
-                        + exchange.latency().map(latency -> " in " + latency.toMillis() + " ms").orElse(" " + event.kind()))
+                        + exchange.latency()
+                                .map(latency -> " in " + latency.toMillis() + " ms")
+                                .orElse(" " + event.kind()))
                 .orElse(event.kind() + ": " + event.detail());
     }
 

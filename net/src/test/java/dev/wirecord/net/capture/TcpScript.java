@@ -126,7 +126,8 @@ final class TcpScript {
     /** Writes a big-endian pcap file, with each IP packet wrapped in the headers of a link. */
     static byte[] pcap(List<Sent> packets, int linkType, UnaryOperator<byte[]> link) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        file.writeBytes(concat(TestFrames.hex("a1b2c3d4 00020004 00000000 00000000 00040000"), TestFrames.int32(linkType)));
+        file.writeBytes(
+                concat(TestFrames.hex("a1b2c3d4 00020004 00000000 00000000 00040000"), TestFrames.int32(linkType)));
         for (Sent packet : packets) {
             byte[] bytes = link.apply(packet.ip().array().clone());
             int captured = bytes.length - (packet.length() - packet.captured());

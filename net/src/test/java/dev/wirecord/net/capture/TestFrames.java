@@ -66,7 +66,8 @@ final class TestFrames {
     static byte[] produce(int correlationId, int version, int acks, byte[] records) {
         byte[] transactionalId = version >= 3 ? string(null) : new byte[0];
         byte[] topic = concat(string("orders"), int32(1), int32(0), frame(records));
-        return request(0, version, correlationId, "app", concat(transactionalId, int16(acks), int32(1000), int32(1), topic));
+        return request(
+                0, version, correlationId, "app", concat(transactionalId, int16(acks), int32(1000), int32(1), topic));
     }
 
     /** Returns a response to Produce v2 to v4. */
