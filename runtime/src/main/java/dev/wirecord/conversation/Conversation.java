@@ -15,55 +15,55 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Pairs the requests and responses of one connection. A program between a client and a broker, or on either side,
- * passes it each frame in the order in which they arrive. This also works for unknown APIs.
+ * Pairs the requests and responses of one connection. A client, server or proxy passes it each frame in the order of arrival. It
+ * also works for unknown APIs.
  *
  * <pre>{@code
- * Exchange asked = conversation.request(frame); // from the client; send it on to the broker
- * Exchange answered = conversation.response(answer); // from the broker; look at it, or change it
- * conversation.answer(answered, answer).forEach(this::send);
+ * conversation.request(request); // from the client; forward it to the broker
+ * Exchange exchange = conversation.response(response); // from the broker; inspect or modify it
+ * conversation.answer(exchange, response).forEach(this::send);
  * }</pre>
  *
  * <p>A frame is the bytes between a buffer's position and limit at the time of the call. The caller keeps the buffer's position,
  * limit and byte order, and may change them afterwards, for example by writing the buffer to a channel. The bytes are shared, not
- * copied: do not overwrite or release them while the exchange is open or in use. Pass a copy of a pooled or reused buffer.
+ * copied: do not overwrite or release them while the exchange is in flight or in use. Pass a copy of a pooled or reused buffer.
  *
- * <p>Safe for use by many threads. Where more than one of them writes to the client, such as one for each direction, each
- * calls {@link #answer} and writes what it returns under one lock. Otherwise an answer can overtake those before it.
+ * <p>Thread-safe. If several threads write to the client, each must call {@link #answer} and write its result under one lock.
+ * Otherwise a response can overtake earlier ones.
  */
 public final class Conversation {
 
     private static final int FIRST_FLEXIBLE_PRODUCE = 9;
     private static final int FIRST_TRANSACTIONAL_PRODUCE = 3;
 
-    /** More than the header of a request and a transactional id can take. */
-    private static final int MOST_BYTES_BEFORE_ACKS = 1 << 17;
+    /** Exceeds the maximum size of a request header plus a transactional id. */
+    private static final int MAX_BYTES_BEFORE_ACKS = 1 << 17;
 
     private final String client;
     private final Supplier<String> broker;
     private final InstantSource clock;
-    private final ArrayDeque<Exchange> open = new ArrayDeque<>();
+    private final ArrayDeque<Exchange> inFlight = new ArrayDeque<>();
     private final SaslTokens tokens = new SaslTokens();
 
-    /** Creates a conversation with a client that needs no name. */
+    /** Creates a conversation with an unnamed client. */
     public Conversation() {
         this("");
     }
 
     /**
-     * Creates a conversation without any frames.
+     * Creates a conversation that takes its timestamps from the system clock.
      *
-     * @param client what its exchanges say of the client, such as its address
+     * @param client identifies the client, usually by its address
      */
     public Conversation(String client) {
         this(client, InstantSource.system());
     }
 
     /**
-     * Creates a conversation that was held at another time, such as one in a capture.
+     * Creates a conversation with a custom clock, for example for the timestamps of a capture.
      *
-     * @param client what its exchanges say of the client, such as its address
-     * @param clock says when a frame was sent, at the moment that it is given to the conversation
+     * @param client identifies the client, usually by its address
+     * @param clock returns the timestamp of the frame that is being passed to the conversation
      */
     public Conversation(String client, InstantSource clock) {
         this(client, () -> "", clock);
@@ -84,110 +84,113 @@ public final class Conversation {
     }
 
     /**
-     * Takes the next frame of the client.
+     * Registers the next frame from the client.
      *
      * @param frame the frame with its size prefix, whose bytes the exchange shares
-     * @throws MalformedMessageException when the frame is too short for a request
+     * @throws MalformedMessageException if the frame is too short for a request header
      */
     public synchronized Exchange request(ByteBuffer frame) {
         FrameKind kind = tokens.next(frame);
         if (kind == FrameKind.TOKEN) {
-            Exchange token = new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
-            open.add(token);
+            Exchange token =
+                    new Exchange(client, broker.get(), new RequestId(-1, -1, -1), frame, kind, true, clock.instant());
+            inFlight.add(token);
             return token;
         }
         RequestId id = RequestId.peek(frame);
-        Exchange exchange = new Exchange(
-                client, broker.get(), id, frame, kind, expectsResponse(id, frame), clock.instant());
+        Exchange exchange =
+                new Exchange(client, broker.get(), id, frame, kind, expectsResponse(id, frame), clock.instant());
         if (exchange.expectsResponse()) {
-            open.add(exchange);
+            inFlight.add(exchange);
         }
         tokens.request(id, frame);
         return exchange;
     }
 
     /**
-     * Finds the request that a frame of the server answers.
+     * Finds the in-flight request that a frame from the server responds to.
      *
      * @param frame the frame with its size prefix
-     * @throws MalformedMessageException when the frame is too short for a response, or does not answer an open request
+     * @throws MalformedMessageException if the frame is too short for a response, or matches no in-flight request
      */
     public synchronized Exchange response(ByteBuffer frame) {
-        for (Exchange each : open) {
-            if (!each.isAnswered() && (each.isToken() || isAnswerTo(each, frame))) {
+        for (Exchange each : inFlight) {
+            if (!each.hasResponse() && (each.isToken() || isResponseTo(each, frame))) {
                 tokens.response(each.id(), frame);
                 return each;
             }
         }
         throw new MalformedMessageException(
-                "a response to request " + RequestId.peekResponse(frame) + ", which is not open", 4, frame.remaining());
+                "response with correlation id " + RequestId.peekResponse(frame) + " matches no in-flight request",
+                4,
+                frame.remaining());
     }
 
-    private static boolean isAnswerTo(Exchange exchange, ByteBuffer frame) {
+    private static boolean isResponseTo(Exchange exchange, ByteBuffer frame) {
         return exchange.id().correlationId() == RequestId.peekResponse(frame);
     }
 
     /**
-     * Answers a request, with the server's frame or another one. Clients read answers in the order of their requests, so an
-     * answer waits for those before it.
+     * Completes an exchange with the server's response or with a replacement. Clients expect responses in the order of their
+     * requests, so a response is queued until the earlier ones are complete.
      *
-     * @return the frames that are to be sent to the client now, in this order
-     * @throws IllegalArgumentException when the exchange is not open
+     * @return the frames to send to the client now, in order
+     * @throws IllegalArgumentException if the exchange is not in flight
      */
     public synchronized List<ByteBuffer> answer(Exchange exchange, ByteBuffer frame) {
-        if (exchange.isAnswered() || !open.contains(exchange)) {
-            throw new IllegalArgumentException(exchange + " is not open");
+        if (exchange.hasResponse() || !inFlight.contains(exchange)) {
+            throw new IllegalArgumentException(exchange + " is not in flight");
         }
         // A server creates its responses itself, so they never pass through response().
         tokens.response(exchange.id(), frame);
-        exchange.answer(frame, clock.instant());
+        exchange.complete(frame, clock.instant());
         return ready();
     }
 
     private List<ByteBuffer> ready() {
         List<ByteBuffer> ready = new ArrayList<>(1);
-        for (Exchange oldest = open.peek(); oldest != null && oldest.isAnswered(); oldest = open.peek()) {
+        for (Exchange oldest = inFlight.peek(); oldest != null && oldest.hasResponse(); oldest = inFlight.peek()) {
             oldest.answer().ifPresent(ready::add);
-            open.remove();
+            inFlight.remove();
         }
         return ready;
     }
 
-    /** Whether the client gets the answer to this request next, so that a large one can be passed on while it arrives. */
+    /** Returns whether the response to this request is the next one due, so that a large one can be streamed. */
     public synchronized boolean isNext(Exchange exchange) {
-        return open.peek() == exchange;
+        return inFlight.peek() == exchange;
     }
 
     /**
-     * Notes that the answer to a request was passed on to the client while it arrived.
+     * Completes an exchange whose response was streamed to the client.
      *
      * @param copy the frame for {@link Exchange#answer}, positioned at its size prefix; empty if it was not kept
-     * @return the frames that are to be sent to the client now, in this order
-     * @throws IllegalArgumentException when it was not the {@linkplain #isNext next} one
+     * @return the frames to send to the client now, in order
+     * @throws IllegalArgumentException if the exchange is not the {@linkplain #isNext next} one
      */
     public synchronized List<ByteBuffer> passed(Exchange exchange, Optional<ByteBuffer> copy) {
         if (!isNext(exchange)) {
-            throw new IllegalArgumentException(exchange + " is not next");
+            throw new IllegalArgumentException(exchange + " is not the oldest in-flight request");
         }
-        exchange.answer(copy.orElse(null), clock.instant());
-        open.remove();
+        exchange.complete(copy.orElse(null), clock.instant());
+        inFlight.remove();
         return ready();
     }
 
     /**
-     * Gives up a request whose answer nobody will see, such as one that a capture has missed. Later answers no longer wait for it.
+     * Abandons a request that will get no response, such as one whose response a capture lacks. Later responses no longer wait for it.
      *
-     * @throws IllegalArgumentException when the exchange is not open
+     * @throws IllegalArgumentException if the exchange is not in flight
      */
     public synchronized void abandon(Exchange exchange) {
-        if (exchange.isAnswered() || !open.remove(exchange)) {
-            throw new IllegalArgumentException(exchange + " is not open");
+        if (exchange.hasResponse() || !inFlight.remove(exchange)) {
+            throw new IllegalArgumentException(exchange + " is not in flight");
         }
     }
 
-    /** How many requests wait for their answer. */
+    /** Returns the number of in-flight requests. */
     public synchronized int pending() {
-        return open.size();
+        return inFlight.size();
     }
 
     private static boolean expectsResponse(RequestId id, ByteBuffer frame) {
@@ -207,7 +210,7 @@ public final class Conversation {
     }
 
     private static boolean hasAcks(RequestId id, ByteBuffer frame) {
-        int end = Math.min(frame.limit(), frame.position() + MOST_BYTES_BEFORE_ACKS);
+        int end = Math.min(frame.limit(), frame.position() + MAX_BYTES_BEFORE_ACKS);
         ByteReader in = ByteReader.viewOf(frame.duplicate().limit(end), ReadProfile.KAFKA, ReadLimits.DEFAULT)
                 .skip(Integer.BYTES);
         boolean isFlexible = id.apiVersion() >= FIRST_FLEXIBLE_PRODUCE;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request and the answer that the client got. Both are kept as frames and decoded on request. An exchange is equal only
+ * A request and the response that the client received. Both are kept as frames and decoded on demand. An exchange is equal only
  * to itself.
  *
  * <p>{@link #frame} and {@link #answer()} return a new big-endian view on each call. The views share their bytes with the
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exchange {
 
-    private record Answer(@Nullable ByteBuffer frame, Instant time) {}
+    private record Response(@Nullable ByteBuffer frame, Instant time) {}
 
     private final String client;
     private final String broker;
@@ -28,7 +28,7 @@ public final class Exchange {
     private final FrameKind kind;
     private final boolean expectsResponse;
     private final Instant time;
-    private volatile @Nullable Answer answer;
+    private volatile @Nullable Response completion;
 
     Exchange(
             String client,
@@ -47,7 +47,7 @@ public final class Exchange {
         this.expectsResponse = expectsResponse;
     }
 
-    /** What the {@link Conversation} says of the client, such as its address. */
+    /** Returns the client's name in its {@link Conversation}, usually its address. */
     public String client() {
         return client;
     }
@@ -62,17 +62,17 @@ public final class Exchange {
         return broker.isEmpty() ? Optional.empty() : Optional.of(broker);
     }
 
-    /** The API, its version and the correlation id; all numbers are -1 for a {@linkplain #isToken token}. */
+    /** Returns the API key, API version and correlation id; all three are -1 for a {@linkplain #isToken token}. */
     public RequestId id() {
         return id;
     }
 
-    /** When the request arrived. */
+    /** Returns the time at which the request arrived. */
     public Instant time() {
         return time;
     }
 
-    /** The frame of the request, with its size prefix. */
+    /** Returns the request frame, with its size prefix. */
     public ByteBuffer frame() {
         return frame.duplicate();
     }
@@ -90,32 +90,33 @@ public final class Exchange {
         return kind != FrameKind.REQUEST;
     }
 
-    /** Whether a server answers at all: it does not answer a Produce request whose {@code acks} are 0. */
+    /** Returns false for a Produce request with {@code acks=0}, which gets no response. */
     public boolean expectsResponse() {
         return expectsResponse;
     }
 
     /**
-     * The frame that {@link Conversation#answer} was given, with its size prefix; empty before, and for an answer that was
-     * {@linkplain Conversation#passed passed on} without being kept.
+     * Returns the response frame that was passed to {@link Conversation#answer}, with its size prefix.
+     *
+     * @return empty while the request is in flight, and for a response that was {@linkplain Conversation#passed streamed} without a copy
      */
     public Optional<ByteBuffer> answer() {
-        return Optional.ofNullable(answer).map(Answer::frame).map(ByteBuffer::duplicate);
+        return Optional.ofNullable(completion).map(Response::frame).map(ByteBuffer::duplicate);
     }
 
-    boolean isAnswered() {
-        return answer != null;
+    boolean hasResponse() {
+        return completion != null;
     }
 
-    /** How long it took from the request to the answer; empty without an answer. */
+    /** Returns the time from the request to the response; empty without a response. */
     public Optional<Duration> latency() {
-        return Optional.ofNullable(answer).map(given -> Duration.between(time, given.time()));
+        return Optional.ofNullable(completion).map(response -> Duration.between(time, response.time()));
     }
 
-    void answer(@Nullable ByteBuffer frameForClient, Instant when) {
+    void complete(@Nullable ByteBuffer frameForClient, Instant when) {
         ByteBuffer view = frameForClient == null ? null : frameForClient.duplicate();
         // The clock may have been set back meanwhile.
-        answer = new Answer(view, when.isBefore(time) ? time : when);
+        completion = new Response(view, when.isBefore(time) ? time : when);
     }
 
     /**

@@ -79,7 +79,7 @@ final class RecordingEntryParser {
         boolean expectsResponse = (flags & RecordingFormat.EXPECTS_RESPONSE) != 0;
         Exchange exchange = new Exchange(client, broker, id, request, kind, expectsResponse, time);
         if (latency >= 0 || response != null) {
-            exchange.answer(response, time.plusNanos(latency));
+            exchange.complete(response, time.plusNanos(latency));
         }
         return exchange;
     }

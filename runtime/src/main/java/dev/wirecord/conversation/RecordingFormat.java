@@ -4,21 +4,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How a recording is laid out: its name, the version of the format, and entries, each behind its length in an int32. Version 1
- * has for each exchange
+ * Defines the file format of recordings: a magic string, a version byte, and entries, each with an int32 length prefix. An entry is
+ * one exchange:
  *
  * <pre>
- * int8    flags: 1 for a token of SASL, 2 for a request that is answered
- * int64   when the request came, in seconds since 1970
- * int32   the nanoseconds of that second
- * int64   nanoseconds from the request to its answer; -1 without one
- * int32   length of the client's address, and its UTF-8
- * int32   length of the request's frame, and the frame
- * int32   length of the answer's frame, and the frame; -1 without one
+ * int8    flags: 1 for a SASL token, 2 for a request that expects a response
+ * int64   request time, in seconds since the epoch
+ * int32   nanoseconds of that second
+ * int64   latency in nanoseconds; -1 without a response
+ * int32   length of the client's address, followed by its UTF-8
+ * int32   length of the request frame, followed by the frame
+ * int32   length of the response frame, followed by the frame; -1 without one
+ * int32   since format 2: length of the broker's address, followed by its UTF-8; 0 if unknown
  * </pre>
  *
- * <p>What a later release adds comes behind that and is skipped by this one. It must not resemble the start of an entry,
- * because that is how a corrupt entry length is detected. There are no checksums.
+ * <p>Readers skip fields that a later release appends. Those must not resemble the start of an entry, because that is how a corrupt
+ * entry length is detected. There are no checksums.
  */
 final class RecordingFormat {
 
@@ -30,23 +31,23 @@ final class RecordingFormat {
     static final int TOKEN = 1;
     static final int EXPECTS_RESPONSE = 2;
 
-    /** No capture, frame or text begins like this. */
-    private static final byte[] NAME = "\u0089WIRECORD\r\n".getBytes(StandardCharsets.ISO_8859_1);
+    /** No capture, frame or text starts with these bytes. */
+    private static final byte[] MAGIC = "\u0089WIRECORD\r\n".getBytes(StandardCharsets.ISO_8859_1);
 
     private RecordingFormat() {}
 
-    /** What a recording begins with. */
-    static byte[] beginning() {
-        return ByteBuffer.allocate(NAME.length + 1)
-                .put(NAME)
+    /** Returns the magic string and the version byte. */
+    static byte[] header() {
+        return ByteBuffer.allocate(MAGIC.length + 1)
+                .put(MAGIC)
                 .put((byte) VERSION)
                 .array();
     }
 
-    /** Whether bytes begin as a recording does, of whatever version. */
+    /** Returns whether bytes start like a recording of any format. */
     static boolean isRecording(byte[] bytes) {
-        return bytes.length > NAME.length
-                && ByteBuffer.wrap(bytes, 0, NAME.length).equals(ByteBuffer.wrap(NAME));
+        return bytes.length > MAGIC.length
+                && ByteBuffer.wrap(bytes, 0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC));
     }
 
     static int flags(Exchange exchange) {

@@ -9,8 +9,8 @@ import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Reads the exchanges that a {@link RecordingWriter} has written. A truncated or corrupt recording is read up to the damage;
- * {@link #position} and {@link #unreadBytes} then report where reading stopped. Recordings have no checksums, so damage that leaves
+ * Reads the exchanges that a {@link RecordingWriter} has written. A truncated or corrupt recording is read up to its first invalid entry;
+ * {@link #position} and {@link #unreadBytes} then report where reading stopped. Recordings have no checksums, so corruption that leaves
  * the lengths and the timestamp of an entry valid is not detected.
  *
  * <pre>{@code
@@ -34,16 +34,16 @@ public final class RecordingReader implements Closeable {
     private long unreadBytes;
 
     /**
-     * Begins to read.
+     * Reads the header of a recording in format 1 or 2.
      *
      * @param in the recording, which is closed with the reader
-     * @throws MalformedMessageException when it is none, or one of a later format
+     * @throws MalformedMessageException if the stream is not a recording, or is in a later format
      */
     public RecordingReader(InputStream in) throws IOException {
         this.in = new BufferedInputStream(in);
-        byte[] beginning = this.in.readNBytes(RecordingFormat.beginning().length);
+        byte[] beginning = this.in.readNBytes(RecordingFormat.header().length);
         if (!isRecording(beginning)) {
-            throw new MalformedMessageException("no recording", 0, beginning.length);
+            throw new MalformedMessageException("not a Wirecord recording", 0, beginning.length);
         }
         version = beginning[beginning.length - 1] & 0xff;
         if (version < 1 || version > RecordingFormat.VERSION) {
@@ -57,9 +57,9 @@ public final class RecordingReader implements Closeable {
     }
 
     /**
-     * Whether a file is a recording.
+     * Returns whether a file is a recording.
      *
-     * @param beginning its first bytes, 12 or more
+     * @param beginning at least its first 12 bytes
      */
     public static boolean isRecording(byte[] beginning) {
         return RecordingFormat.isRecording(beginning);
@@ -68,7 +68,7 @@ public final class RecordingReader implements Closeable {
     /**
      * Reads the next exchange.
      *
-     * @return empty at the end of the recording, at a truncated entry, and on every call after damage was found
+     * @return empty at the end of the recording, at a truncated entry, and on every call after a corrupt one
      * @throws MalformedMessageException when an entry is corrupt. The rest of the stream is consumed to count its bytes. The
      *     exception has {@link #position} and {@link #unreadBytes}, capped at {@link Integer#MAX_VALUE}
      */

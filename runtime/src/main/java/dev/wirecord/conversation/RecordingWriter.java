@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Writes exchanges, to be read again by {@link RecordingReader}, in this release and in later ones. Each is there as soon as it
- * is written, so that a program that dies loses nothing before.
+ * Writes exchanges in a format that the {@link RecordingReader} of this and later releases reads. Each exchange is flushed, so a
+ * crash of the process loses none that were written.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class RecordingWriter implements Closeable {
 
@@ -23,20 +23,19 @@ public final class RecordingWriter implements Closeable {
     private final Redactor redactor;
 
     /**
-     * Begins a recording.
+     * Writes the header of a recording.
      *
-     * @param out takes the recording, and is closed with it
-     * @param redactor takes secrets out of what is written, and the values of records unless it {@linkplain
-     *     Redactor#withRecordValues keeps them}
+     * @param out receives the recording, and is closed with the writer
+     * @param redactor masks secrets, and record values unless it {@linkplain Redactor#withRecordValues keeps them}
      */
     public RecordingWriter(OutputStream out, Redactor redactor) throws IOException {
         this.out = Objects.requireNonNull(out, "out");
         this.redactor = Objects.requireNonNull(redactor, "redactor");
-        out.write(RecordingFormat.beginning());
+        out.write(RecordingFormat.header());
         out.flush();
     }
 
-    /** Writes an exchange that is over: the client has its answer, or will never have one. */
+    /** Writes a completed exchange: one that has its response, or will never have one. */
     public void write(Exchange exchange) throws IOException {
         ByteArrayOutputStream entry = new ByteArrayOutputStream();
         DataOutputStream data = new DataOutputStream(entry);

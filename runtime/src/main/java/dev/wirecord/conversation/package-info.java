@@ -1,8 +1,8 @@
 /**
- * One side of a conversation with Kafka, without sockets. {@link dev.wirecord.conversation.Conversation} knows which
- * response answers which request, which requests have no answer, and in which order answers are sent; {@link
- * dev.wirecord.conversation.ErrorResponses} answers any request with an error. Programs on Netty, Vert.x or NIO feed
- * them with the frames of {@link dev.wirecord.frame.FrameDecoder}.
+ * Connection-level protocol logic without sockets. {@link dev.wirecord.conversation.Conversation} pairs responses with requests,
+ * knows which requests get no response, and keeps responses in order. {@link dev.wirecord.conversation.ErrorResponses} creates an
+ * error response for any request. Applications on Netty, Vert.x or NIO pass them the frames from {@link
+ * dev.wirecord.frame.FrameDecoder}.
  */
 @NullMarked
 package dev.wirecord.conversation;

@@ -77,7 +77,7 @@ class RecordingTest {
     void aFileThatBreaksOffIsReadUpToThere() throws IOException {
         record(conversation.request(frame(REQUEST, 1)), conversation.request(frame(REQUEST, 2)));
         byte[] whole = file.toByteArray();
-        int beginning = RecordingFormat.beginning().length;
+        int beginning = RecordingFormat.header().length;
         int entry = (whole.length - beginning) / 2;
 
         for (int length = beginning; length < whole.length; length++) {
@@ -136,7 +136,7 @@ class RecordingTest {
     @Test
     void whatIsNoRecordingIsRefused() {
         byte[] later = hex(FORMAT_1);
-        later[RecordingFormat.beginning().length - 1] = 3;
+        later[RecordingFormat.header().length - 1] = 3;
         MalformedMessageException refusal = assertThrows(MalformedMessageException.class, () -> read(later));
         assertTrue(
                 refusal.toString().contains("unsupported recording format 3: this release reads formats 1 to 2"),
@@ -144,10 +144,10 @@ class RecordingTest {
         assertThrows(
                 MalformedMessageException.class, () -> read(frame(REQUEST, 1).array()));
         byte[] damaged = hex(FORMAT_1);
-        damaged[RecordingFormat.beginning().length + 4 + 21 + 3] = 99;
+        damaged[RecordingFormat.header().length + 4 + 21 + 3] = 99;
         assertThrows(MalformedMessageException.class, () -> read(damaged));
         byte[] noTime = hex(FORMAT_1);
-        noTime[RecordingFormat.beginning().length + 4 + 1] = 0x7f;
+        noTime[RecordingFormat.header().length + 4 + 1] = 0x7f;
         assertThrows(MalformedMessageException.class, () -> read(noTime));
     }
 
@@ -157,7 +157,7 @@ class RecordingTest {
                 writer.write(exchange);
             }
         }
-        assertArrayEquals(RecordingFormat.beginning(), Arrays.copyOf(file.toByteArray(), 12));
+        assertArrayEquals(RecordingFormat.header(), Arrays.copyOf(file.toByteArray(), 12));
     }
 
     private static List<Exchange> read(byte[] bytes) throws IOException {
