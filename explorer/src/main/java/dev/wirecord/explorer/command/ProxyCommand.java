@@ -110,7 +110,7 @@ public final class ProxyCommand implements Callable<Integer> {
         // The proxy closes first, which passes its in-flight requests to the recording and the printer.
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 LivePrinter live = new LivePrinter(printer, spec.commandLine().getOut(), shutdown);
-                ObservedCluster cluster = ObservedCluster.start(brokers, port, tls.files())) {
+                ObservedCluster cluster = tls.forProxy().startProxy(brokers, port)) {
             if (!topics.isEmpty() || !filters.topics().isEmpty()) {
                 // Listeners run after the client has the response, when it may already use the id on another
                 // connection.

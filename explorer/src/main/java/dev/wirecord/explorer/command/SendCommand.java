@@ -20,7 +20,7 @@ import dev.wirecord.explorer.json.JsonTemplate;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.send.Broker;
-import dev.wirecord.explorer.send.BrokerAddress;
+import dev.wirecord.explorer.send.ClientSecurity;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
@@ -58,6 +58,8 @@ import picocli.CommandLine.Spec;
             "  wirecord send localhost:9092 CreateTopics --template > topics.json",
             "  wirecord send localhost:9092 CreateTopics -f topics.json",
             "  wirecord send localhost:9092 ApiVersions --json | jq '.apiKeys[].apiKey'",
+            "  wirecord send kafka.example.com:9093 DescribeCluster \\",
+            "      --command-config client.properties",
             "  wirecord send kafka.example.com:9093 DescribeCluster --tls \\",
             "      --sasl SCRAM-SHA-512 --user alice --password-file password.txt"
         },
@@ -185,9 +187,10 @@ public final class SendCommand implements Callable<Integer> {
     }
 
     private Broker connect() throws IOException {
-        BrokerAddress broker = new BrokerAddress(address, limit(), tls.files(), login.credentials());
+        Duration limit = limit();
+        ClientSecurity security = tls.forClient(login.credentials());
         try {
-            return Broker.connect(broker);
+            return security.connect(address, limit);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -1,4 +1,6 @@
 package dev.wirecord.explorer.send;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 
 import java.io.EOFException;
 import java.net.ConnectException;
@@ -11,23 +13,26 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.security.sasl.AuthenticationException;
 
-/** What to do about a connection that failed, by the reason and by the options that were given. */
+/** Adds a hint to a connection failure. Hints name options, or configs if a client config file is in use. */
 final class Advice {
 
-    private Advice() {}
+    private final ClientSecurity security;
 
-    /** Why there is no connection, and what to do. */
-    static BrokerException notConnected(BrokerAddress address, Throwable failure) {
-        return exception(failure, connecting(address, failure));
+    Advice(ClientSecurity security) {
+        this.security = security;
     }
 
-    /** Why a broker that is connected does not answer, and what to do. */
-    static BrokerException notAnswered(BrokerAddress address, Throwable failure) {
+    BrokerException notConnected(Throwable failure) {
+        return exception(failure, connecting(failure));
+    }
+
+    BrokerException noResponse(Throwable failure) {
         if (has(failure, SocketTimeoutException.class)) {
-            return exception(failure, "--timeout SECONDS waits longer.");
+            return exception(failure, "Increase --timeout SECONDS to wait longer.");
         }
-        boolean isStranger = has(failure, EOFException.class) && address.credentials() == null;
-        return exception(failure, isStranger ? "If it wants a login, add --sasl MECHANISM." : "");
+        boolean mayNeedSasl = has(failure, EOFException.class) && security.credentials == null;
+        String enableSasl = either("add --sasl MECHANISM", "set security.protocol to SASL_SSL or SASL_PLAINTEXT");
+        return exception(failure, mayNeedSasl ? "If the listener requires authentication, " + enableSasl + "." : "");
     }
 
     private static BrokerException exception(Throwable failure, String advice) {
@@ -36,40 +41,55 @@ final class Advice {
         return new BrokerException((reason + end + " " + advice).strip(), failure);
     }
 
-    private static String connecting(BrokerAddress address, Throwable failure) {
+    private String connecting(Throwable failure) {
         if (has(failure, SocketTimeoutException.class)) {
-            return "Check the port, or wait longer with --timeout SECONDS.";
+            return "Check the port, or increase --timeout SECONDS.";
         }
         if (has(failure, ConnectException.class)) {
-            return "Check the port, and whether the broker runs.";
+            return "Check the port, and that the broker is running.";
         }
         if (has(failure, UnknownHostException.class)) {
-            return "Check its name.";
+            return "Check the host name.";
         }
         if (has(failure, AuthenticationException.class)) {
-            return address.credentials() != null && address.credentials().mechanism() == SaslMechanism.OAUTHBEARER
+            return security.credentials != null && security.credentials.mechanism() == SaslMechanism.OAUTHBEARER
                     ? "Check --sasl and the token, which may have expired."
-                    : "Check --sasl, --user and the password.";
+                    : "Check " + either("--sasl, --user", "sasl.mechanism, the user name") + " and the password.";
         }
-        return has(failure, SSLException.class) ? tls(address, failure) : "";
+        return has(failure, SSLException.class) ? tls(failure) : "";
     }
 
-    private static String tls(BrokerAddress address, Throwable failure) {
-        if (address.tls() == null) {
-            return "Add --tls.";
+    private String tls(Throwable failure) {
+        if (security.tls == null) {
+            return either("Add --tls.", "Set security.protocol to SSL or SASL_SSL.");
         }
-        if (has(failure, CertPathBuilderException.class)) {
-            return "--truststore FILE says which certificates to trust.";
+        // A CA with the trusted one's name but another key fails validation, not path building.
+        if (has(failure, CertPathBuilderException.class) || isUntrusted(failure)) {
+            return "Set the trusted certificates with "
+                    + either("--truststore FILE.", "ssl.truststore.location or ssl.ca.location.");
         }
         if (has(failure, CertificateException.class)) {
-            return "Check the host's name, and the dates of its certificate.";
+            return "Check the host name, and the validity period of the broker's certificate.";
         }
         if (has(failure, EOFException.class) || !has(failure, SSLHandshakeException.class)) {
-            return "If it does not, leave out --tls.";
+            return "If it does not, " + either("omit --tls.", "set security.protocol to PLAINTEXT or SASL_PLAINTEXT.");
         }
-        return address.tls().own() == null
-                ? "If it wants a certificate of yours, add --keystore FILE."
-                : "Check the dates of the certificate in --keystore, and whether the broker trusts it.";
+        String handshake = either("", " Also check ssl.enabled.protocols and ssl.cipher.suites.");
+        return (security.hasKey
+                        ? "Check the validity period of the client certificate, and that the broker trusts it."
+                        : "If the listener requires a client certificate (mutual TLS), "
+                                + either("add --keystore FILE.", "set ssl.keystore.location."))
+                + handshake;
+    }
+
+    private String either(String withOptions, String withConfigs) {
+        return security.hasFile ? withConfigs : withOptions;
+    }
+
+    private static boolean isUntrusted(Throwable failure) {
+        return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof CertPathValidatorException invalid
+                        && invalid.getReason() != BasicReason.EXPIRED && invalid.getReason() != BasicReason.NOT_YET_VALID);
     }
 
     private static boolean has(Throwable failure, Class<? extends Throwable> type) {

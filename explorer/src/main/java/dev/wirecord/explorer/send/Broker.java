@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.send;
+import java.time.Duration;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.error.KafkaCodecException;
@@ -19,38 +20,43 @@ import java.util.concurrent.CompletionException;
 /** A connection to a broker that sends requests by their schema, without records. */
 public final class Broker implements AutoCloseable {
 
-    private static final String CLIENT_ID = "wirecord";
-
-    private final BrokerAddress address;
+    private final String address;
+    private final ClientSecurity security;
     private final KafkaConnection connection;
 
-    private Broker(BrokerAddress address, KafkaConnection connection) {
+    private Broker(String address, ClientSecurity security, KafkaConnection connection) {
         this.address = address;
+        this.security = security;
         this.connection = connection;
     }
 
     /**
-     * Connects and logs in.
+     * Connects and authenticates.
      *
-     * @throws IllegalArgumentException when the address is none, or no broker accepts such a user or password
-     * @throws IOException when a file with keys cannot be read
-     * @throws BrokerException when there is no connection
+     * @throws IllegalArgumentException if the address, user name or password is invalid
+     * @throws IOException if a key store or trust store cannot be read
+     * @throws BrokerException if connecting fails
      */
     public static Broker connect(BrokerAddress address) throws IOException {
-        KafkaConnectionBuilder options = KafkaConnection.to(address.address())
-                .clientId(CLIENT_ID)
-                .connectTimeout(address.timeout())
-                .requestTimeout(address.timeout());
-        if (address.tls() != null) {
-            options.tls(address.tls().context());
+        ClientSecurity security = ClientSecurity.ofClient(null, address.tls(), address.credentials(), warning -> {});
+        return security.connect(address.address(), address.timeout());
+    }
+
+    static Broker connect(String address, Duration timeout, ClientSecurity security) {
+        KafkaConnectionBuilder builder = KafkaConnection.to(address)
+                .clientId(security.clientId)
+                .connectTimeout(timeout)
+                .requestTimeout(timeout);
+        if (security.tls != null) {
+            builder.tls(security.tls);
         }
-        if (address.credentials() != null) {
-            options.sasl(login(address.credentials()));
+        if (security.credentials != null) {
+            builder.sasl(login(security.credentials));
         }
         try {
-            return new Broker(address, options.open());
+            return new Broker(address, security, builder.open());
         } catch (UncheckedIOException e) {
-            throw Advice.notConnected(address, e);
+            throw new Advice(security).notConnected(e);
         }
     }
 
@@ -66,35 +72,35 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Those of the versions that the broker has, too.
+     * Returns the versions that the broker also supports.
      *
      * @param versions one or more versions of the request
-     * @throws UnsupportedVersionException when there are none; it names the broker's
+     * @throws UnsupportedVersionException if there are none; the message has the broker's range
      */
     public Versions common(MessageSchema request, Versions versions) {
         String api = request.name().replaceFirst("Request$", "");
         ApiVersionRange served = connection.versions().stream()
                 .filter(range -> range.apiKey() == request.apiKey())
                 .findFirst()
-                .orElseThrow(() -> new UnsupportedVersionException(address.address() + " does not serve " + api
+                .orElseThrow(() -> new UnsupportedVersionException(address + " does not serve " + api
                         + ", which is for " + String.join("s and ", request.listeners()) + "s"));
         Versions theirs = Versions.range(served.lowest(), served.highest());
         Versions common = theirs.intersect(versions);
         if (common.isNone()) {
             throw new UnsupportedVersionException(
-                    address.address() + " has versions " + theirs + " of " + api + ", not " + versions);
+                    address + " supports versions " + theirs + " of " + api + ", not " + versions);
         }
         return common;
     }
 
     /**
-     * Sends a request and waits for the answer.
+     * Sends a request and waits for the response.
      *
-     * @return the frame of the response; empty when brokers do not answer such a request
-     * @throws BrokerException when no answer comes
+     * @return the response frame; empty for a Produce request with {@code acks} 0
+     * @throws BrokerException if no response arrives
      */
     public Optional<ByteBuffer> send(MessageSchema request, int version, byte[] body) {
-        byte[] frame = FrameBytes.of(request, version, 0, CLIENT_ID, body);
+        byte[] frame = FrameBytes.of(request, version, 0, security.clientId, body);
         try {
             return Optional.ofNullable(
                     connection.sendFrame(ByteBuffer.wrap(frame)).join());
@@ -103,7 +109,7 @@ public final class Broker implements AutoCloseable {
             if (cause instanceof KafkaCodecException unreadable) {
                 throw unreadable;
             }
-            throw Advice.notAnswered(address, cause);
+            throw new Advice(security).noResponse(cause);
         }
     }
 

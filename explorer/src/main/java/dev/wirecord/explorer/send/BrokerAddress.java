@@ -4,12 +4,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a broker is reached.
+ * A broker's address and connection settings.
  *
  * @param address host and port, as in {@code localhost:9092}
- * @param timeout how long to wait for the connection, and then for each answer
- * @param tls speaks TLS, or null
- * @param credentials logs in, or null
+ * @param timeout the connect timeout, and the timeout of each request
+ * @param tls enables TLS, or null
+ * @param credentials enables SASL, or null
  */
 public record BrokerAddress(
         String address,

@@ -1,15 +1,15 @@
 package dev.wirecord.explorer.send;
 
 /**
- * What to log in with.
+ * SASL credentials.
  *
- * @param mechanism how
- * @param user the user's name; empty for OAUTHBEARER, whose token has it
+ * @param mechanism the SASL mechanism
+ * @param user the user name; empty for OAUTHBEARER
  * @param secret the password or the token
  */
 public record Credentials(SaslMechanism mechanism, String user, String secret) {
 
-    /** Leaves out the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return mechanism + " " + user;

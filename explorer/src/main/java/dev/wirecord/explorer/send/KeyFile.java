@@ -11,27 +11,39 @@ import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with certificates, and perhaps a key: PEM, or one of the key stores that Java reads, such as PKCS12 and JKS.
+ * A trust store or key store: PEM, or a format that the JDK reads, such as PKCS12 and JKS.
  *
  * @param path the file
- * @param password what protects a key store, or null
+ * @param password the password of the store or of an encrypted PEM key, or null
  */
 public record KeyFile(Path path, @Nullable String password) {
 
     private static final String PEM = "-----BEGIN ";
 
+    static boolean isPem(Path path) throws IOException {
+        return Files.readString(path, StandardCharsets.ISO_8859_1).contains(PEM);
+    }
+
+    static boolean hasKey(KeyStore store) throws GeneralSecurityException {
+        for (String name : Collections.list(store.aliases())) {
+            if (store.isKeyEntry(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
-     * What is in the file.
+     * Reads the store.
      *
-     * @throws IOException when the file cannot be read
-     * @throws InputException when it has no certificate that can be read; it says what to do
+     * @throws InputException if it has no readable certificate
      */
     KeyStore read() throws IOException {
-        String text = new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
+        String text = Files.readString(path, StandardCharsets.ISO_8859_1);
         try {
-            KeyStore store = text.contains(PEM) ? PemText.keyStore(text, this) : keyStore();
+            KeyStore store = text.contains(PEM) ? PemText.keyStore(text, toString(), password) : keyStore();
             for (String name : Collections.list(store.aliases())) {
-                // Without the password there is a key, but not its certificate.
+                // Without the password, a PKCS12 store lists its key but not its certificate.
                 if (store.getCertificate(name) != null) {
                     return store;
                 }
@@ -42,50 +54,46 @@ public record KeyFile(Path path, @Nullable String password) {
         throw new InputException(path + " has no certificate that can be read"
                 + (password == null
                         ? " without its password."
-                        : ". Java passes over those that OpenSSL puts into PKCS12 without a key. Give them as PEM:"
+                        : ". The JDK skips certificates that OpenSSL stores in PKCS12 without a key. Convert them to PEM:"
                                 + " openssl pkcs12 -nokeys -in " + path + " -out certificates.pem"));
     }
 
     /**
-     * What is in the file, where somebody shows a certificate, for which its key is needed.
+     * Reads the store as a key store.
      *
-     * @throws IOException when the file cannot be read
-     * @throws InputException when it has no certificate with its key; it says what to do
+     * @throws InputException if it has no certificate with a private key
      */
     KeyStore readWithKey() throws IOException, GeneralSecurityException {
         KeyStore store = read();
-        for (String name : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(name)) {
-                return store;
-            }
+        if (!hasKey(store)) {
+            throw new InputException(path + " has a certificate, but no private key. Put both into one file.");
         }
-        throw new InputException(path + " has a certificate, and not its key. Put both into one file.");
+        return store;
     }
 
     private KeyStore keyStore() throws IOException, GeneralSecurityException {
         try {
             return KeyStore.getInstance(path.toFile(), password == null ? null : password.toCharArray());
         } catch (IOException e) {
-            throw new InputException(path + " cannot be read: " + e.getMessage() + advice());
+            throw new InputException(path + " cannot be read: " + e.getMessage() + hint());
         }
     }
 
-    private String advice() {
+    private String hint() {
         if (password == null) {
-            return "; if it has a password, it has to be given";
+            return "; it may require a password";
         }
-        // Java says only that the password is wrong.
+        // The JDK reports only an incorrect password.
         return password.chars().allMatch(c -> c < 0x80)
                 ? ""
-                : "; Java opens PKCS12 files only with a password of ASCII characters, so give it another, or use PEM";
+                : "; the JDK opens PKCS12 files only with a password of ASCII characters, so change it, or use PEM";
     }
 
-    /** What protects the key in the store. */
     char[] keyPassword() {
         return password == null ? new char[0] : password.toCharArray();
     }
 
-    /** Leaves out the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return path.toString();

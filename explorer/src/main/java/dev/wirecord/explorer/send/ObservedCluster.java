@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.send;
+import javax.net.ssl.SSLContext;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.input.InputException;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster behind a proxy that tells what clients say to it. */
+/** A cluster behind a proxy that reports its traffic. */
 public final class ObservedCluster implements AutoCloseable {
 
     private final KafkaProxy proxy;
@@ -26,18 +27,22 @@ public final class ObservedCluster implements AutoCloseable {
     /**
      * Starts the proxy.
      *
-     * @param brokers one or more addresses with commas between them
-     * @param port where clients start, on the loopback address; 0 for any port that is free
-     * @param tls speaks TLS with the brokers, or null
-     * @throws IllegalArgumentException when an address is none
-     * @throws InputException when the port is taken
-     * @throws IOException when a file with keys cannot be read
+     * @param brokers comma-separated bootstrap servers
+     * @param port the bootstrap port on the loopback address; 0 for any free port
+     * @param tls enables TLS to the brokers, or null
+     * @throws IllegalArgumentException if an address is invalid
+     * @throws InputException if the port is in use
+     * @throws IOException if a key store or trust store cannot be read
      */
     public static ObservedCluster start(String brokers, int port, @Nullable TlsFiles tls) throws IOException {
+        return open(brokers, port, tls == null ? null : tls.context());
+    }
+
+    static ObservedCluster open(String brokers, int port, @Nullable SSLContext tls) {
         KafkaProxyBuilder options =
                 KafkaProxy.builder(brokers).address(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         if (tls != null) {
-            options.clusterTls(tls.context());
+            options.clusterTls(tls);
         }
         try {
             return new ObservedCluster(options.start());
@@ -46,12 +51,12 @@ public final class ObservedCluster implements AutoCloseable {
         }
     }
 
-    /** Where clients start. */
+    /** Returns the bootstrap address. */
     public String address() {
         return proxy.address();
     }
 
-    /** Tells of each exchange when it is over. */
+    /** Passes each completed exchange to the listener. */
     public void listen(Consumer<Exchange> listener) {
         proxy.exchanges().listen(listener);
     }
@@ -67,7 +72,7 @@ public final class ObservedCluster implements AutoCloseable {
     /**
      * Writes all exchanges to a file.
      *
-     * @throws InputException when it cannot be written
+     * @throws InputException if it cannot be written
      */
     public void record(Path file) {
         try {

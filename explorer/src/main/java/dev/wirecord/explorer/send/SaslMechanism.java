@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.send;
 
-/** How a client proves who it is. */
+/** The supported SASL mechanisms. */
 public enum SaslMechanism {
     PLAIN("PLAIN"),
     SCRAM_SHA_256("SCRAM-SHA-256"),
@@ -13,7 +13,7 @@ public enum SaslMechanism {
         this.registeredName = registeredName;
     }
 
-    /** The name that brokers know it by. */
+    /** Returns the name as in {@code sasl.mechanism}. */
     @Override
     public String toString() {
         return registeredName;

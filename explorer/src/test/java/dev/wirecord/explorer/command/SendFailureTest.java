@@ -37,7 +37,7 @@ class SendFailureTest {
         String address = "127.0.0.1:" + gone.getLocalPort();
 
         assertFails(
-                "Cannot connect to " + address + ": Connection refused. Check the port, and whether the broker runs.",
+                "Cannot connect to " + address + ": Connection refused. Check the port, and that the broker is running.",
                 Run.of("send", address, "Metadata"));
     }
 
@@ -47,7 +47,7 @@ class SendFailureTest {
             String address = "127.0.0.1:" + silent.getLocalPort();
             assertFails(
                     "Timed out connecting to " + address
-                            + " after 0.2 s. Check the port, or wait longer with --timeout SECONDS.",
+                            + " after 0.2 s. Check the port, or increase --timeout SECONDS.",
                     Run.of("send", address, "Metadata", "--timeout", "0.2"));
         }
     }
@@ -57,7 +57,7 @@ class SendFailureTest {
         try (KafkaServer server = KafkaServer.start()) {
             server.on(HeartbeatRequest.class).answerLater(request -> new CompletableFuture<>());
             assertFails(
-                    server.address() + " did not respond to Heartbeat within 2 s. --timeout SECONDS waits longer.",
+                    server.address() + " did not respond to Heartbeat within 2 s. Increase --timeout SECONDS to wait longer.",
                     Run.of("send", server.address(), "Heartbeat", "--timeout", "2"));
         }
     }
@@ -107,7 +107,7 @@ class SendFailureTest {
                                     .build()))
                             .build());
             assertEquals(
-                    "wirecord: " + server.address() + " has versions 1-2 of Heartbeat, not 3\n",
+                    "wirecord: " + server.address() + " supports versions 1-2 of Heartbeat, not 3\n",
                     Run.of("send", server.address(), "Heartbeat", "-v", "3")
                             .expect(2)
                             .err());

@@ -70,11 +70,11 @@ class SendSecurelyTest {
             heartbeat(server, "--tls", "--truststore", key.store(), "--truststore-password-file", key.passwordFile())
                     .expect(0);
 
-            assertFails("--truststore FILE says which certificates to trust.", heartbeat(server, "--tls"));
+            assertFails("Set the trusted certificates with --truststore FILE.", heartbeat(server, "--tls"));
             assertFails("Add --tls.", heartbeat(server));
         }
         try (KafkaServer server = start(KafkaServer.builder())) {
-            assertFails("(does the listener use TLS?). If it does not, leave out --tls.", heartbeat(server, "--tls"));
+            assertFails("(does the listener use TLS?). If it does not, omit --tls.", heartbeat(server, "--tls"));
         }
     }
 
@@ -114,14 +114,14 @@ class SendSecurelyTest {
 
             for (Path file : List.of(keyAlone, wrongPair)) {
                 assertFails(
-                        file + " has a key, and not its certificate. Put both into one file.",
+                        file + " has a private key, but no certificate for it.",
                         heartbeat(server, "--truststore", trusted, "--keystore", file));
             }
             assertFails(
-                    trusted + " has a certificate, and not its key. Put both into one file.",
+                    trusted + " has a certificate, but no private key. Put both into one file.",
                     heartbeat(server, "--truststore", trusted, "--keystore", trusted));
             assertFails(
-                    "Check the dates of the certificate in --keystore, and whether the broker trusts it.",
+                    "Check the validity period of the client certificate, and that the broker trusts it.",
                     heartbeat(server, "--truststore", trusted, "--keystore", other.bothPem()));
         }
     }
@@ -144,7 +144,7 @@ class SendSecurelyTest {
         Path umlaut = Files.writeString(folder.resolve("umlaut"), "gr\u00fc\u00dfe");
         try (KafkaServer server = start(KafkaServer.builder())) {
             assertFails(
-                    "The key in " + twoPasswords + " has another password than the file. Give it the same: keytool",
+                    "The key in " + twoPasswords + " must have the same password as the key store. Change it with: keytool",
                     heartbeat(server, "--keystore", twoPasswords, "--keystore-password-file", key.passwordFile()));
             assertFails(
                     "only with a password of ASCII characters",
@@ -156,11 +156,9 @@ class SendSecurelyTest {
     void filesWithoutWhatTheyShouldHave() throws Exception {
         try (KafkaServer server = start(KafkaServer.builder())) {
             Path openSsl = Files.writeString(
-                    folder.resolve("key.pem"), "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END EC PRIVATE KEY-----\n");
+                    folder.resolve("key.pem"), "-----BEGIN DSA PRIVATE KEY-----\nAAAA\n-----END DSA PRIVATE KEY-----\n");
             assertEquals(
-                    "wirecord: " + openSsl
-                            + " has an EC PRIVATE KEY, and only a PRIVATE KEY is read. Make a key store of"
-                            + " it: openssl pkcs12 -export -in " + openSsl + " -out client.p12\n",
+"wirecord: " + openSsl + " has an unsupported kind of DSA PRIVATE KEY. Convert it to PKCS#8: openssl pkcs8" + " -topk8 -in KEY -out key.pem\n",
                     heartbeat(server, "--keystore", openSsl).expect(1).err());
             assertEquals(
                     "wirecord: " + key.store() + " has no certificate that can be read without its password.\n",
@@ -190,7 +188,7 @@ class SendSecurelyTest {
     @Test
     void withoutTheLoginThatIsWanted() {
         try (KafkaServer server = start(KafkaServer.builder().sasl(USERS))) {
-            assertFails("If it wants a login, add --sasl MECHANISM.", heartbeat(server));
+            assertFails("If the listener requires authentication, add --sasl MECHANISM.", heartbeat(server));
         }
     }
 
@@ -218,17 +216,17 @@ class SendSecurelyTest {
     void optionsThatDoNotGoTogether() {
         try (KafkaServer server = start(KafkaServer.builder())) {
             for (List<String> wrong : List.of(
-                    List.of("--user and --password-file go with --sasl MECHANISM", "--user", "alice"),
-                    List.of("--sasl PLAIN needs --user NAME", "--sasl", "PLAIN"),
+                    List.of("--user and --password-file require --sasl MECHANISM", "--user", "alice"),
+                    List.of("--sasl PLAIN requires --user NAME", "--sasl", "PLAIN"),
                     List.of(
-                            "--sasl needs a password, from --password-file FILE or the environment variable"
+                            "--sasl requires a password, from --password-file FILE or the environment variable"
                                     + " WIRECORD_PASSWORD",
                             "--sasl",
                             "PLAIN",
                             "--user",
                             "alice"),
                     List.of(
-                            "--user does not go with OAUTHBEARER, as the token says who it is",
+                            "--user cannot be combined with OAUTHBEARER: the token identifies the user",
                             "--sasl",
                             "OAUTHBEARER",
                             "--user",

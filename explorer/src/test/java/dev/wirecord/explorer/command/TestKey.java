@@ -1,4 +1,6 @@
 package dev.wirecord.explorer.command;
+import java.util.List;
+import java.util.ArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -24,11 +26,17 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     static TestKey create(Path folder) throws Exception {
+        return create(folder, "EC", "ip:127.0.0.1");
+    }
+
+    static TestKey create(Path folder, String algorithm, String subjectAltName) throws Exception {
         Path store = folder.resolve("broker.p12");
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        String options = "-genkeypair -alias broker -keyalg EC -dname CN=broker -ext san=ip:127.0.0.1 -storetype PKCS12"
-                + " -storepass " + new String(PASSWORD) + " -keystore ";
-        String[] command = (keytool + " " + options + store).split(" ");
+        String options = "-genkeypair -alias broker -keyalg " + algorithm + " -dname CN=broker -ext san=" + subjectAltName + " -storetype PKCS12"
+                + " -storepass " + new String(PASSWORD) + " -keystore";
+        List<String> command = new ArrayList<>(List.of(options.split(" ")));
+        command.add(0, keytool.toString());
+        command.add(store.toString());
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         assertEquals(0, process.waitFor(), output);
@@ -43,7 +51,7 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
                 Files.writeString(folder.resolve("both.pem"), key + certificate));
     }
 
-    private static String pem(String name, byte[] content) {
+    static String pem(String name, byte[] content) {
         return "-----BEGIN " + name + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END " + name
                 + "-----\n";
     }

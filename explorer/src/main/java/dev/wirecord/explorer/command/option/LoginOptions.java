@@ -13,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** Who a command logs in as. */
+/** The SASL options. */
 public final class LoginOptions {
 
     private static final String VARIABLE = "WIRECORD_PASSWORD";
@@ -24,34 +24,34 @@ public final class LoginOptions {
     @Option(
             names = "--sasl",
             paramLabel = "MECHANISM",
-            description = "Log in with ${COMPLETION-CANDIDATES}. PLAIN and OAUTHBEARER send the secret itself, so use"
+            description = "Authenticate with ${COMPLETION-CANDIDATES}. PLAIN and OAUTHBEARER send the secret itself, so use"
                     + " them with --tls.")
     private @Nullable SaslMechanism mechanism;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The user to log in as; a token has its own.")
+    @Option(names = "--user", paramLabel = "NAME", description = "The SASL user name; not for OAUTHBEARER.")
     private @Nullable String user;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
             description =
-                    "The file with the password or token, - for standard input; otherwise it is in the environment"
+                    "The file with the password or token, - for standard input. Default: the environment"
                             + " variable " + VARIABLE + ".")
     private @Nullable Path passwordFile;
 
-    /** What to log in with, or null where nobody logs in. */
+    /** Returns the credentials, or null without {@code --sasl}. */
     public @Nullable Credentials credentials() throws IOException {
         if (mechanism == null) {
-            require(user == null && passwordFile == null, "--user and --password-file go with --sasl MECHANISM");
+            require(user == null && passwordFile == null, "--user and --password-file require --sasl MECHANISM");
             return null;
         }
         boolean isToken = mechanism == SaslMechanism.OAUTHBEARER;
-        require(isToken || user != null, "--sasl " + mechanism + " needs --user NAME");
-        require(!isToken || user == null, "--user does not go with " + mechanism + ", as the token says who it is");
+        require(isToken || user != null, "--sasl " + mechanism + " requires --user NAME");
+        require(!isToken || user == null, "--user cannot be combined with " + mechanism + ": the token identifies the user");
         String secret = Secret.read(passwordFile, VARIABLE);
         require(
                 secret != null,
-                "--sasl needs a " + (isToken ? "token" : "password") + ", from --password-file FILE or the environment"
+                "--sasl requires a " + (isToken ? "token" : "password") + ", from --password-file FILE or the environment"
                         + " variable " + VARIABLE);
         return new Credentials(mechanism, isToken ? "" : requireNonNull(user), requireNonNull(secret));
     }

@@ -1,0 +1,156 @@
+package dev.wirecord.explorer.send;
+
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** A client properties file, for Kafka's tools or for librdkafka. It tracks which configs were read, so that none is ignored silently. */
+final class ClientConfig {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** Matches the configs that only librdkafka has. */
+    private static final Pattern LIBRDKAFKA = Pattern.compile("(?m)^\\s*(sasl\\.(mechanisms|username|password)"
+            + "|ssl\\.(ca|certificate|key)\\.(location|pem)|enable\\.ssl\\.certificate\\.verification)\\s*=");
+
+    private static final Pattern JAVA_ONLY = Pattern.compile("(?m)^\\s*(sasl\\.jaas\\.config|ssl\\.truststore\\.)");
+    private static final Pattern PROVIDER_VARIABLE = Pattern.compile("\\$\\{[^}:]+:[^}]*}");
+
+    private final String file;
+    private final Map<String, String> values;
+    private final Set<String> used = new HashSet<>();
+
+    private ClientConfig(String file, Map<String, String> values) {
+        this.file = file;
+        this.values = values;
+    }
+
+    /** Returns an empty config, for when no file is given. */
+    static ClientConfig none() {
+        return new ClientConfig("", Map.of());
+    }
+
+    /**
+     * Reads a file. With librdkafka's names it is UTF-8 without escapes, as for {@code kcat -F}. Otherwise it is a Java
+     * properties file in ISO 8859-1, as for Kafka's tools, unless it has a byte order mark.
+     */
+    static ClientConfig read(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new InputException(file + ": a client config must be at most 1 MiB, but is larger.");
+        }
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        boolean hasMark = text.startsWith("\u00ef\u00bb\u00bf") || text.indexOf('\0') >= 0;
+        text = hasMark ? decode(file, bytes) : text;
+        boolean isLibrdkafka =
+                LIBRDKAFKA.matcher(text).find() && !JAVA_ONLY.matcher(text).find();
+        return new ClientConfig(file.toString(), isLibrdkafka ? lines(file, decode(file, bytes)) : properties(file, text));
+    }
+
+    private static String decode(Path file, byte[] bytes) {
+        try {
+            return SavedText.of(bytes);
+        } catch (InputException e) {
+            // Its message quotes characters, which may be part of a password.
+            throw new InputException(file + ": the client config must be text in UTF-8 or UTF-16.");
+        }
+    }
+
+    private static Map<String, String> properties(Path file, String text) throws IOException {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(text));
+        } catch (IllegalArgumentException e) {
+            throw new InputException(file + ": \\u must be followed by four hex digits. Write a backslash as \\\\.");
+        }
+        Map<String, String> values = new TreeMap<>();
+        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name).trim()));
+        return values;
+    }
+
+    private static Map<String, String> lines(Path file, String text) {
+        Map<String, String> values = new TreeMap<>();
+        List<String> lines = text.lines().map(String::strip).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            int equals = line.indexOf('=');
+            if (equals < 1) {
+                throw new InputException(file + ": line " + (i + 1) + " must have the form NAME=VALUE.");
+            }
+            values.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+        }
+        return values;
+    }
+
+    /** Returns a config's value, which may be empty. */
+    Optional<String> raw(String name) {
+        used.add(name);
+        String value = values.get(name);
+        if (value != null
+                && values.containsKey("config.providers")
+                && PROVIDER_VARIABLE.matcher(value).find()) {
+            throw error(name + " refers to a config provider, but config.providers is not supported.");
+        }
+        return Optional.ofNullable(value);
+    }
+
+    /** Returns a config's value, unless it is absent or empty. */
+    Optional<String> get(String name) {
+        return raw(name).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns which of several alternative configs is set. */
+    Optional<String> oneOf(String... names) {
+        List<String> set =
+                List.of(names).stream().filter(name -> get(name).isPresent()).toList();
+        if (set.size() > 1) {
+            throw error("only one of " + String.join(" and ", set) + " may be set.");
+        }
+        return set.stream().findFirst();
+    }
+
+    /** Returns a config that {@code reason}, such as {@code sasl.mechanism=PLAIN}, requires. */
+    String require(String name, String reason) {
+        return get(name).orElseThrow(() -> error(name + " is required with " + reason + "."));
+    }
+
+    /** Returns the matching configs that have a value and were not read yet, and marks them as read. */
+    List<String> takeUnread(Predicate<String> names) {
+        List<String> unread = values.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(names.and(name -> !used.contains(name)))
+                .toList();
+        used.addAll(unread);
+        return unread;
+    }
+
+    /** Prefixes a message with the file name. It must not quote a secret. */
+    String describe(String message) {
+        return file + ": " + message;
+    }
+
+    InputException error(String message) {
+        return new InputException(describe(message));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.wirecord.explorer.send;
+import java.time.Duration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** How to connect to a broker: a client config file, overridden by command-line options. Internal: may change. */
+public final class ClientSecurity {
+
+    private static final List<String> PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
+
+    final @Nullable SSLContext tls;
+    final boolean hasKey;
+    final @Nullable Credentials credentials;
+    final String clientId;
+
+    /** Whether hints should name configs instead of options. */
+    final boolean hasFile;
+
+    private ClientSecurity(
+            @Nullable Path file,
+            @Nullable TlsFiles tlsOptions,
+            @Nullable Credentials saslOptions,
+            boolean authenticates,
+            Consumer<String> warnings)
+            throws IOException {
+        ClientConfig config = file == null ? ClientConfig.none() : ClientConfig.read(file);
+        String protocol = protocol(config);
+        String unused = "security.protocol is " + protocol;
+        hasFile = file != null;
+        clientId = config.get("client.id").orElse("wirecord");
+        if (tlsOptions != null || protocol.endsWith("SSL")) {
+            TlsConfigs configs = new TlsConfigs(config, Objects.requireNonNullElse(tlsOptions, new TlsFiles(null, null)));
+            tls = configs.context();
+            hasKey = configs.hasKey();
+        } else {
+            tls = null;
+            hasKey = false;
+            ignore(config, TlsConfigs::isTls, unused, warnings);
+        }
+        if (authenticates && saslOptions == null && protocol.startsWith("SASL")) {
+            credentials = SaslConfigs.credentials(config);
+        } else {
+            credentials = saslOptions;
+            String reason = saslOptions != null ? "--sasl is given" : unused;
+            ignore(config, SaslConfigs::isSasl, authenticates ? reason : "clients authenticate through the proxy", warnings);
+        }
+        List<String> unsupported = config.takeUnread(
+                name -> TlsConfigs.isTls(name) || SaslConfigs.isSasl(name) || name.startsWith("security."));
+        if (!unsupported.isEmpty()) {
+            throw config.error(String.join(", ", unsupported) + (unsupported.size() == 1 ? " is" : " are") + " not supported.");
+        }
+    }
+
+    /**
+     * Resolves TLS and SASL for a client.
+     *
+     * @param file the client config, or null
+     * @param tls enables TLS and overrides the file's stores, or null
+     * @param credentials overrides the file's SASL configs, or null
+     * @param warnings receives a line for security configs that have no effect
+     * @throws dev.wirecord.explorer.input.InputException if a security config is invalid or unsupported
+     */
+    public static ClientSecurity ofClient(
+            @Nullable Path file, @Nullable TlsFiles tls, @Nullable Credentials credentials, Consumer<String> warnings)
+            throws IOException {
+        return new ClientSecurity(file, tls, credentials, true, warnings);
+    }
+
+    /** Resolves a proxy's upstream TLS like {@link #ofClient}. SASL passes through a proxy, so its configs are ignored. */
+    public static ClientSecurity ofProxy(@Nullable Path file, @Nullable TlsFiles tls, Consumer<String> warnings)
+            throws IOException {
+        return new ClientSecurity(file, tls, null, false, warnings);
+    }
+
+    /** Connects and authenticates like {@link Broker#connect(BrokerAddress)}. */
+    public Broker connect(String address, Duration timeout) {
+        return Broker.connect(address, timeout, this);
+    }
+
+    /** Starts a proxy like {@link ObservedCluster#start(String, int, TlsFiles)}. */
+    public ObservedCluster startProxy(String brokers, int port) {
+        return ObservedCluster.open(brokers, port, tls);
+    }
+
+    private static String protocol(ClientConfig config) {
+        String value = config.get("security.protocol").orElse("PLAINTEXT");
+        String protocol = value.toUpperCase(Locale.ROOT);
+        if (!PROTOCOLS.contains(protocol)) {
+            throw config.error("security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + value + ".");
+        }
+        return protocol;
+    }
+
+    private static void ignore(ClientConfig config, Predicate<String> names, String reason, Consumer<String> warnings) {
+        List<String> ignored = config.takeUnread(names);
+        if (!ignored.isEmpty()) {
+            warnings.accept(config.describe("ignoring " + String.join(", ", ignored) + ", because " + reason + "."));
+        }
+    }
+}
