@@ -33,6 +33,13 @@ final class LiteralReader {
     /** Types that turn one number into a byte, as functions do. */
     private static final Set<String> CASTS = Set.of("byte", "uint8", "int8", "char", "u8", "i8", "uint8_t");
 
+    /** Other words that convert a number without changing it. */
+    private static final Set<String> CONVERSIONS = Set.of(
+            "as", "signed", "unsigned", "int8_t", "u_char", "sbyte", "Byte", "toByte", "UInt8", "Int8");
+
+    /** Operators whose result would have to be computed. */
+    private static final String OPERATORS = "*&+|/%~-?";
+
     private static final String PUNCTUATION = ",;=:*&<>+.!@|/?\\%-~";
 
     /** As many numbers in brackets are bytes, whatever else is on the line, such as the time of a log. */
@@ -49,6 +56,10 @@ final class LiteralReader {
     private final String text;
     private final List<Piece> pieces = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+
+    /** Has the first variable that is concatenated with the literals. */
+    private final NumberList concatenated;
+
     private int at;
     private String form = "";
     private String language = "";
@@ -70,6 +81,7 @@ final class LiteralReader {
 
     LiteralReader(String text) {
         this.text = text;
+        this.concatenated = new NumberList(text);
     }
 
     /** The bytes; nothing when the text is something else. */
@@ -91,7 +103,11 @@ final class LiteralReader {
         } else if (loose.count() > 0 && (!hasTime || size < SURELY_BYTES)) {
             return Optional.empty();
         }
-        return isForeign ? Optional.empty() : Optional.of(new GivenBytes(form, pieces, notes));
+        if (isForeign) {
+            return Optional.empty();
+        }
+        concatenated.requireKnown();
+        return Optional.of(new GivenBytes(form, pieces, notes));
     }
 
     /** Reads up to a closing bracket, and says whether it is there. */
@@ -121,6 +137,10 @@ final class LiteralReader {
                 leftOut(numbers.count() > 0 || isBehindString);
             } else if (Letters.isSpace(c) || PUNCTUATION.indexOf(c) >= 0) {
                 isForeign |= c == ';' && closing != 0 && numbers.count() > 0;
+                boolean isShift = (c == '<' || c == '>') && next == c;
+                if (isShift || OPERATORS.indexOf(c) >= 0) {
+                    numbers.addUnknown(at, at + (isShift ? 2 : 1));
+                }
                 at++;
             } else {
                 isForeign = true;
@@ -155,6 +175,13 @@ final class LiteralReader {
         }
         word = text.substring(start, at);
         wordEnd = at;
+        boolean isStringPrefix = word.length() <= 2 && (text.startsWith("'", at) || text.startsWith("\"", at));
+        if (!isStringPrefix && !CASTS.contains(word) && !CONVERSIONS.contains(word)) {
+            numbers.addUnknown(start, at);
+            if (isConcatenated(start)) {
+                concatenated.addUnknown(start, at);
+            }
+        }
         String lower = word.toLowerCase(Locale.ROOT);
         isBase64 |= lower.contains("b64") || lower.contains("base64") || lower.equals("atob");
         // The names that Wireshark gives to what the two sides of a stream have said.
@@ -163,6 +190,21 @@ final class LiteralReader {
             boolean isOfGo = word.equals("byte") && start > 0 && text.charAt(start - 1) == ']';
             language = isOfGo ? "Go" : languageOf(word);
         }
+    }
+
+    /** Returns whether the word that has just been read is a variable beside a plus sign, as in {@code b"\\x00" + body}. */
+    private boolean isConcatenated(int start) {
+        int before = start - 1;
+        while (before >= 0 && Letters.isSpace(text.charAt(before))) {
+            before--;
+        }
+        int after = at;
+        while (after < text.length() && text.charAt(after) == ' ') {
+            after++;
+        }
+        boolean endsOperand = after == text.length() || "+;,)\r\n#".indexOf(text.charAt(after)) >= 0;
+        return (before >= 0 && text.charAt(before) == '+' && endsOperand)
+                || (text.startsWith("+", after) && !text.startsWith("+=", after) && !isBeforeDigit(after + 1));
     }
 
     private static String languageOf(String word) {
@@ -255,6 +297,7 @@ final class LiteralReader {
         boolean isClosed = group(opening == '[' ? ']' : opening == '(' ? ')' : '}', numbers);
         if (isForeign || numbers.count() == 0) {
             isForeign |= !isClosed;
+            around.addUnknown(numbers);
             return;
         }
         if (!isClosed) {
@@ -267,6 +310,7 @@ final class LiteralReader {
         }
         boolean isType = opening != '{' && numbers.count() == 1;
         if (isType && (isAfterWord || isBeforeWord() || wordEnd > start)) {
+            around.addUnknown(numbers);
             declared = numbers.single();
         } else if (known < pieces.size()) {
             isForeign = true;
@@ -290,6 +334,7 @@ final class LiteralReader {
             }
             throw e;
         }
+        numbers.requireKnown();
         requireLength(declared, bytes.length, at - 1);
         declared = NONE;
         boolean isDecimal = !numbers.isHex();

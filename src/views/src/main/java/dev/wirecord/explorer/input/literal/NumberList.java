@@ -33,6 +33,11 @@ final class NumberList {
 
     private boolean hasLetters;
 
+    /** The start and end of the first name or operator among the numbers. */
+    private int unknown = NOWHERE;
+
+    private int unknownEnd;
+
     /** Numbers of a text. */
     NumberList(String text) {
         this.text = text;
@@ -94,6 +99,26 @@ final class NumberList {
             notHex = firstOf(notHex, from);
         } else {
             addHex(hex, start, end, false);
+        }
+    }
+
+    /** Notes a name or an operator, which leaves a byte of the list unknown. */
+    void addUnknown(int from, int to) {
+        if (unknown == NOWHERE) {
+            unknown = from;
+            unknownEnd = to;
+        }
+    }
+
+    /** Notes the first name or operator of nested brackets. */
+    void addUnknown(NumberList nested) {
+        addUnknown(nested.unknown, nested.unknownEnd);
+    }
+
+    /** Throws an {@link InputException} at the first name or operator, if there is one. */
+    void requireKnown() {
+        if (unknown != NOWHERE) {
+            throw InputException.at(text, unknown, "\"" + text.substring(unknown, unknownEnd) + "\" cannot be evaluated. Replace the expression with its value.");
         }
     }
 

@@ -178,4 +178,44 @@ class LiteralFormTest {
                 reason,
                 assertThrows(InputException.class, () -> BytesText.read(text)).getMessage());
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            quoteCharacter = '~',
+            value = {
+                "[]byte{0, byte(code), 27}                ! code",
+                "new byte[] {0, (byte) API_KEY, 27}       ! API_KEY",
+                "new byte[] {0, Errors.NONE.code(), 27}   ! Errors",
+                "{0x00, (VERSION), 0x1b}                  ! VERSION",
+                "{0x00, high(300), 0x1b}                  ! high",
+                "[0u8, key as u8, 27]                     ! key",
+                "bytes([0, 0, *rest, 27])                 ! *",
+                "[0 0 length 14]                          ! length",
+                "[0, 1 + 2, 27]                           ! +",
+                "{0x00, 0x80 | 0x01}                      ! |",
+                "{0, 1 << 3}                              ! <<",
+                "b'\\x00\\x00' + body + b'\\x01'    ! body",
+                "b'\\x00\\x00' + body                 ! body",
+                "header + b'\\x00\\x00'               ! header"
+            })
+    void aNameOrAnOperatorIsNotSkipped(String text, String token) {
+        assertEquals(
+                "Line 1, column " + (text.indexOf(token) + 1) + ": \"" + token
+                        + "\" cannot be evaluated. Replace the expression with its value.",
+                assertThrows(InputException.class, () -> BytesText.read(text)).getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[0, 255 as u8, 27]",
+                "byteArrayOf(0, 0xff.toByte(), 27)",
+                "{0, (unsigned char) 255, uint8_t(27)}",
+                "[]byte{0, byte(255), 27} // a + b",
+                "frame += b'\\x00' + bytes([255, 27])"
+            })
+    void castsAndConcatenatedLiteralsAreRead(String text) {
+        assertArrayEquals(new byte[] {0, -1, 27}, BytesText.read(text).bytes());
+    }
 }
