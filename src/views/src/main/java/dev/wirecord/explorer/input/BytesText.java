@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.input;
+import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.explorer.input.dump.DumpForm;
 import dev.wirecord.explorer.input.dump.GridForm;
@@ -42,7 +43,7 @@ public final class BytesText {
      * @throws InputException when it has none
      */
     static GivenBytes plain(String given) {
-        String text = withLineFeeds(given);
+        String text = TextLines.withLineFeeds(given);
         InputException furthest = null;
         for (BytesForm form : PLAIN) {
             try {
@@ -59,7 +60,7 @@ public final class BytesText {
 
     /** The bytes of a text that has the sign of a form. */
     static Optional<GivenBytes> signed(String given) {
-        String text = withLineFeeds(given);
+        String text = TextLines.withLineFeeds(given);
         for (BytesForm form : SIGNED) {
             Optional<GivenBytes> found = form.read(text);
             if (found.isPresent()) {
@@ -67,10 +68,5 @@ public final class BytesText {
             }
         }
         return Optional.empty();
-    }
-
-    /** Some editors end lines as old Macs did. */
-    private static String withLineFeeds(String text) {
-        return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
     }
 }

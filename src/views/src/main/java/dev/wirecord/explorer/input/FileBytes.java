@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.input;
+import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.explorer.input.literal.Base64Form;
 import dev.wirecord.explorer.input.text.Letters;
@@ -11,6 +12,9 @@ final class FileBytes {
     /** A text is hex with a mistake, and no other text, when of four letters three or more are hex digits. */
     private static final int DIGITS_PER_LETTER = 3;
 
+    /** How many letters and digits outside comments decide that. */
+    private static final int SAMPLE = 4096;
+
     private FileBytes() {}
 
     /**
@@ -20,16 +24,15 @@ final class FileBytes {
      * @throws InputException when the content is meant as the text of bytes and has a mistake in it; it says where
      */
     static GivenBytes of(byte[] content, Function<String, Optional<GivenBytes>> forms) {
-        Optional<String> beginning = SavedText.beginning(content);
-        if (beginning.isEmpty()) {
+        if (SavedText.beginning(content).isEmpty()) {
             return GivenBytes.raw(content);
         }
-        String text = SavedText.ofDump(content);
+        String text = TextLines.withLineFeeds(SavedText.ofDump(content));
         Optional<GivenBytes> signed = forms.apply(text);
         if (signed.isPresent()) {
             return signed.get();
         }
-        return isMostlyDigits(beginning.get()) || Base64Form.isMeant(text)
+        return isMostlyDigits(text) || Base64Form.isMeant(text)
                 ? BytesText.plain(text)
                 : GivenBytes.raw(content);
     }
@@ -37,7 +40,7 @@ final class FileBytes {
     private static boolean isMostlyDigits(String text) {
         int digits = 0;
         int letters = 0;
-        for (int i = 0; i < text.length(); i++) {
+        for (int i = 0; i < text.length() && digits + letters < SAMPLE; i++) {
             char c = text.charAt(i);
             int behind = Letters.behindComment(text, i);
             boolean isPrefix = c == 'x' && i > 0 && "0\\".indexOf(text.charAt(i - 1)) >= 0;

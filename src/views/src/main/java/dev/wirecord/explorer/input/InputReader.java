@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.input;
+import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.input.log.ClientLog;
@@ -68,7 +69,8 @@ public final class InputReader {
         return log(text).or(() -> BytesText.signed(text));
     }
 
-    private Optional<GivenBytes> log(String text) {
+    private Optional<GivenBytes> log(String given) {
+        String text = TextLines.withLineFeeds(given);
         for (BytesForm log : logs) {
             Optional<GivenBytes> found = log.read(text);
             if (found.isPresent()) {

@@ -69,4 +69,15 @@ class FileBytesTest {
             assertSame(content, bytes(content));
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void hexWithCommentsAndAnyLineEnds(String end) {
+        String hex = "# a Heartbeat request" + end + HEX.substring(0, 8) + " // size" + end + HEX.substring(8) + end;
+
+        assertArrayEquals(FRAME, bytes(hex.getBytes(StandardCharsets.UTF_8)));
+        assertArrayEquals(FRAME, bytes((hex + "\n").getBytes(StandardCharsets.UTF_8)));
+        assertArrayEquals(FRAME, bytes((("# a long licence" + end).repeat(500) + hex).getBytes(StandardCharsets.UTF_8)));
+        assertArrayEquals(FRAME, BytesText.read(hex + "\n").bytes());
+    }
 }

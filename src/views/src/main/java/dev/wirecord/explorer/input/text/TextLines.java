@@ -72,4 +72,21 @@ public final class TextLines {
         }
         return at;
     }
+
+    /** Replaces each CR that is not part of CRLF with LF, keeping all positions. */
+    public static String withLineFeeds(String text) {
+        if (text.indexOf('\r') < 0) {
+            return text;
+        }
+        char[] chars = text.toCharArray();
+        boolean beforeLineFeed = false;
+        for (int i = chars.length - 1; i >= 0; i--) {
+            if (chars[i] != '\r') {
+                beforeLineFeed = chars[i] == '\n';
+            } else if (!beforeLineFeed) {
+                chars[i] = '\n';
+            }
+        }
+        return new String(chars);
+    }
 }
