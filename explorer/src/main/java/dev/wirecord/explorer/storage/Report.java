@@ -50,6 +50,11 @@ public final class Report {
         (isJson ? err : out).print(VisibleText.of(sentence) + "\n");
     }
 
+    /** Prints a line to standard error about something that is not listed. */
+    void warn(String sentence) {
+        err.println(VisibleText.of(sentence));
+    }
+
     /**
      * Adds a part of the file, in the one form or the other.
      *

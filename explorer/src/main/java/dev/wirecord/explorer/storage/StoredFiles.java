@@ -1,4 +1,7 @@
 package dev.wirecord.explorer.storage;
+import java.util.Set;
+import java.util.HashSet;
+import java.nio.file.AccessDeniedException;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
@@ -15,6 +18,11 @@ import java.util.stream.Stream;
 
 /** Explains the files in the data folders of brokers: segments, indexes, snapshots and checkpoints. */
 public final class StoredFiles {
+
+    private static final int MAX_DEPTH = 16;
+
+    /** Files that every log directory has, and that hold no data. */
+    private static final Set<String> MARKERS = Set.of(".lock", ".kafka_cleanshutdown");
 
     private final CodecRegistry registry;
     private final Explainer explainer;
@@ -45,39 +53,74 @@ public final class StoredFiles {
     }
 
     /**
-     * Explains a file, or those of a folder and the folders in it, one after the other.
+     * Explains a file, or all broker files in a directory and its subdirectories.
      *
-     * @throws InputException when a folder has none that is known
+     * @throws InputException if a directory has no such file
      */
     public void explain(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             explain(path, String.valueOf(path.getFileName()), false);
             return;
         }
-        boolean isKnown = explainFiles(path, "");
-        for (Path folder : children(path, Files::isDirectory)) {
-            isKnown |= explainFiles(folder, folder.getFileName() + "/");
-        }
-        if (!isKnown) {
+        Walk walk = new Walk();
+        walk.directory(path, "", 0);
+        if (walk.explained == 0 && report.isRead()) {
             throw new InputException(path + " has no files of a broker: segments, indexes or checkpoints");
+        }
+        if (walk.skipped > 0) {
+            report.warn("Skipped " + (walk.skipped == 1 ? "1 file that is not a broker's: " : walk.skipped + " files that are not a broker's, such as ") + walk.firstSkipped);
         }
     }
 
-    /** Whether any of them is known. */
-    private boolean explainFiles(Path folder, String before) throws IOException {
-        boolean isKnown = false;
-        for (Path file : children(folder, Files::isRegularFile)) {
-            if (!report.isRead()) {
-                return true;
+    /** One traversal of a directory tree. It follows symbolic links, which brokers' log directories often are. */
+    private final class Walk {
+
+        private final Set<Path> visited = new HashSet<>();
+        private int explained;
+        private int skipped;
+        private String firstSkipped = "";
+
+        void directory(Path directory, String prefix, int depth) throws IOException {
+            if (depth > MAX_DEPTH) {
+                report.warn("Skipped " + prefix + ": it is more than " + MAX_DEPTH + " directories deep.");
+                return;
             }
-            String name = before + file.getFileName();
             try {
-                isKnown |= explain(file, name, true);
+                if (!visited.add(directory.toRealPath())) {
+                    return;
+                }
+                for (Path file : children(directory, Files::isRegularFile)) {
+                    if (report.isRead()) {
+                        file(file, prefix + file.getFileName());
+                    }
+                }
+                for (Path child : children(directory, Files::isDirectory)) {
+                    if (report.isRead()) {
+                        directory(child, prefix + child.getFileName() + "/", depth + 1);
+                    }
+                }
             } catch (NoSuchFileException e) {
-                report.say(name + " is gone: the broker has deleted it meanwhile.");
+                report.say(prefix + " was deleted while the directory was being read.");
+            } catch (AccessDeniedException e) {
+                if (depth == 0) {
+                    throw e;
+                }
+                report.begin(prefix, "cannot be read completely.");
+                report.fault("Access to " + e.getFile() + " is denied.");
             }
         }
-        return isKnown;
+
+        private void file(Path file, String name) throws IOException {
+            try {
+                if (explain(file, name, true)) {
+                    explained++;
+                } else if (!MARKERS.contains(String.valueOf(file.getFileName())) && skipped++ == 0) {
+                    firstSkipped = name;
+                }
+            } catch (NoSuchFileException e) {
+                report.say(name + " was deleted while the directory was being read.");
+            }
+        }
     }
 
     /** Partitions in the order of their numbers. */

@@ -1,4 +1,6 @@
 package dev.wirecord.explorer.command;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -282,5 +284,31 @@ class StoredFilesTest {
 
         Path empty = Files.createDirectory(data.resolve("empty"));
         assertTrue(explain(empty).expect(1).err().contains("has no files of a broker"));
+    }
+
+    @Test
+    void partitionsAreFoundAtAnyDepthAndSkippedFilesAreCounted(@TempDir Path backup) throws IOException {
+        Path partition = Files.createDirectories(backup.resolve("broker-1/data/payments-0"));
+        Path segment = Files.copy(payments, partition.resolve(NAME));
+        Files.writeString(backup.resolve("README"), "notes");
+        Files.createFile(partition.resolveSibling(".lock"));
+
+        Run run = explain(backup).expect(0);
+
+        assertHas(run, "broker-1/data/payments-0/" + NAME + " is a log segment of payments-0.");
+        assertEquals("Skipped 1 file that is not a broker's: README\n", run.err());
+
+        change(segment, 40, 0x55);
+        explain(backup).expect(1);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aCycleOfSymbolicLinksIsReadOnce() throws IOException {
+        Path partition = payments.getParent();
+        String once = explain(partition).expect(0).out();
+        Files.createSymbolicLink(partition.resolve("again"), partition);
+
+        assertEquals(once, explain(partition).expect(0).out());
     }
 }
