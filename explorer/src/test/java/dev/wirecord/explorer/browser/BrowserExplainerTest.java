@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.browser;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -371,5 +372,23 @@ class BrowserExplainerTest {
             }
         }
         assertTrue(compressed.size() < MOST_KILOBYTES * 1000, compressed.size() + " bytes");
+    }
+
+    @Test
+    void theErrorOfABadFileIsVisibleAfterAGoodFile(@TempDir Path folder) throws IOException {
+        Path good = Files.writeString(folder.resolve("good.txt"), "0000000e 0012 0000 00000007 0004 74657374");
+        Path bad = Files.writeString(folder.resolve("bad.txt"), "0000000e 0012 0000 00000007 0004 7465737O");
+        browser.open(TestSite.folder(), "explain.html");
+
+        browser.element("#file").sendKeys(good.toString());
+        browser.await(() -> !browser.elements("#link").isEmpty());
+        browser.script(
+                "const files = new DataTransfer(); files.items.add(new File([arguments[0]], 'bad.txt'));"
+                        + " dispatchEvent(new DragEvent('drop', {dataTransfer: files}));",
+                Files.readString(bad));
+        browser.await(() -> !browser.elements("#error").isEmpty());
+
+        assertTrue(browser.element("#error").isDisplayed());
+        assertEquals("", browser.text("#explained"));
     }
 }

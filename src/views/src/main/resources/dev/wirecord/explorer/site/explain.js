@@ -53,6 +53,8 @@
       input.setAttribute("aria-describedby", "error");
       input.parentElement.after(error);
       explained.replaceChildren();
+      // The error is inside the form, which an earlier explanation has collapsed.
+      form.closest("details").open = true;
     }
   }
 
@@ -73,8 +75,12 @@
 
   /** The link holds the bytes behind its hash sign, which browsers send to no server. */
   async function addLink(bytes) {
+    const shown = explained.lastChild;
     const query = new URLSearchParams();
     const packed = await pipe(bytes, new CompressionStream("deflate-raw"), MOST_LINKED);
+    if (explained.lastChild !== shown) {
+      return; // newer input has replaced the explanation
+    }
     const isShorter = packed.length < bytes.length;
     query.set(isShorter ? "deflated" : "bytes", toText(isShorter ? packed : bytes));
     fields.filter((field) => field.value !== "" && field.value !== "yes").forEach((field) => query.set(field.id, field.value));
@@ -139,7 +145,14 @@
   }
 
   async function read(file) {
-    show(wirecord.textOf(new Uint8Array(await file.arrayBuffer())));
+    let content;
+    try {
+      content = await file.arrayBuffer();
+    } catch (e) {
+      refuse(file.name + " cannot be read: " + e.message);
+      return;
+    }
+    show(wirecord.textOf(new Uint8Array(content)));
   }
 
   form.closest("details").hidden = false;
@@ -151,7 +164,11 @@
       explained.focus({ preventScroll: true });
     }
   });
-  document.getElementById("file").addEventListener("change", (event) => read(event.target.files[0]));
+  document.getElementById("file").addEventListener("change", (event) => {
+    if (event.target.files.length > 0) {
+      read(event.target.files[0]);
+    }
+  });
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     if (event.dataTransfer.files.length > 0) {
