@@ -1,6 +1,6 @@
 package dev.wirecord.explain;
 
-import dev.wirecord.io.ByteReader;
+import dev.wirecord.schema.MessageSchema;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,14 +35,12 @@ final class CarriedMessages {
     }
 
     /** The message that a field of bytes may hold; null when that is none, or none that is known. */
-    NestedMessage find(OpenNode field, ByteReader in) {
+    MessageSchema find(OpenNode field) {
         String carried = MESSAGES.get(field.message() + "." + FieldPaths.component(field.place.name()));
         if (carried == null) {
             return null;
         }
         Object protocol = field.before(PROTOCOL_TYPE);
-        return protocol == null || protocol.equals(CONSUMERS)
-                ? NestedMessage.versioned(known.named(carried), in)
-                : null;
+        return protocol == null || protocol.equals(CONSUMERS) ? known.named(carried) : null;
     }
 }

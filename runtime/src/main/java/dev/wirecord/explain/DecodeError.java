@@ -7,7 +7,7 @@ import dev.wirecord.walk.Fault;
 import dev.wirecord.walk.PathFinder;
 import dev.wirecord.walk.SchemaWalk;
 
-/** Reports why a key or value is not the version-prefixed message that it was declared to be. */
+/** Reports why a key, a value or a bytes field is not the version-prefixed message that it should be. */
 final class DecodeError {
 
     private static final String NAME = "decodeError";
@@ -19,9 +19,9 @@ final class DecodeError {
     }
 
     /**
-     * Adds the reason as an empty part after the bytes. It is not a failure of the tree, because the batch is valid.
+     * Adds the reason as an empty part after the bytes. It is not a failure of the tree, because the enclosing message is valid.
      *
-     * @param in a key or value that is known not to match the schema
+     * @param in bytes that are known not to match the schema
      */
     static Failure add(TreeBuilder tree, MessageSchema schema, ByteReader in) {
         int start = in.offset();

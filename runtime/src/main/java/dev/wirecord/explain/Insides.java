@@ -76,7 +76,10 @@ final class Insides {
                     field.isInNestedMessage() ? RecordContents.ofTopic(topic, known()) : settings.contentsOf(topic);
             new BatchesWalk(this, tree, contents).run(start, end);
         } else if (kind == NodeKind.FIELD) {
-            explain(tree, carried.find(field, strict.between(start, end)), start, end);
+            MessageSchema schema = carried.find(field);
+            if (schema != null && !explain(tree, NestedMessage.versioned(schema, strict.between(start, end)), start, end)) {
+                decodeError(tree, schema, start, end);
+            }
         }
     }
 

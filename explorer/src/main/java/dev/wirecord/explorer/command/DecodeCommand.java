@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.command;
+import dev.wirecord.schema.MessageType;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.MessageTree;
@@ -85,7 +86,12 @@ public final class DecodeCommand implements Callable<Integer> {
         }
         MessageTree tree = found.tree();
         err.println(tree.title());
-        sayWhatIsLeftOut(tree, given.bytes().length, err);
+        // A valid body covers all of its input, except for a version prefix, which the advice reports.
+        boolean isData = tree.schema().type() == MessageType.DATA;
+        if (isData) {
+            found.advice().forEach(err::println);
+        }
+        sayWhatIsLeftOut(tree, isData ? tree.root().size() : given.bytes().length, err);
         RecordsForm form = recordsSize ? RecordsForm.SIZE : RecordsForm.BASE64;
         JsonDecoder decoder = new JsonDecoder(tree.schema(), tree.version(), form, names.form());
         spec.commandLine()

@@ -1,4 +1,6 @@
 package dev.wirecord.explorer.serve;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
+import dev.wirecord.explorer.input.Recognition;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -83,8 +85,10 @@ final class FormReader {
     private FormMessages chosen(GivenBytes given, ExplainPage asked) throws RefusedInputException {
         byte[] bytes = given.bytes();
         boolean isLong = isLong(bytes);
-        MessageTree tree = message(asked).explain(bytes, asked.frame(), registry, explainers(isLong));
-        return new FormMessages(List.of(tree), given.notes(), isLong);
+        Recognition found = VersionPrefix.explain(message(asked), bytes, asked.frame(), registry, explainers(isLong));
+        List<String> notes = new ArrayList<>(given.notes());
+        notes.addAll(found.advice());
+        return new FormMessages(List.of(found.tree()), notes, isLong);
     }
 
     /** JSON has no header, so what it makes is a body. */

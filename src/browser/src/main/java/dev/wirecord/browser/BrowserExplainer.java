@@ -1,4 +1,6 @@
 package dev.wirecord.browser;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
+import java.util.ArrayList;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.KafkaCodecException;
@@ -77,13 +79,18 @@ final class BrowserExplainer {
                             registry,
                             explainers,
                             isWhole || bytes.length <= MOST_CELLS ? Integer.MAX_VALUE : MOST_MESSAGES)
-                    : new FoundMessages(
-                            List.of(chosen.explain(bytes, isFrame, registry, explainers)), given.notes(), false);
+                    : withNotes(VersionPrefix.explain(chosen, bytes, isFrame, registry, explainers), given);
             String html = Markup.page(found.notes(), MessageViews.ofAll(registry, found.messages(), longestWhole));
             return new Explained(given, html, found.isCutShort());
         } catch (UnknownNameException | KafkaCodecException e) {
             throw new InputException(e.getMessage() + ".");
         }
+    }
+
+    private static FoundMessages withNotes(Recognition found, GivenBytes given) {
+        List<String> notes = new ArrayList<>(given.notes());
+        notes.addAll(found.advice());
+        return new FoundMessages(List.of(found.tree()), notes, false);
     }
 
     /**

@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.command.option;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -148,7 +149,7 @@ public final class MessageOptions {
         MessageSchema schema = new MessageNames(registry).message(api, type());
         int number = VersionNames.version(schema, version);
         MessageTree tree = explainer.body(schema, number, ByteBuffer.wrap(bytes));
-        return new Recognition("the body of " + schema.name() + " v" + number, tree, List.of());
+        return VersionPrefix.check(tree, bytes, (rest, prefixed) -> explainer.body(schema, prefixed, ByteBuffer.wrap(rest)));
     }
 
     private Recognition response(CodecRegistry registry, Explainer explainer, byte[] bytes) {

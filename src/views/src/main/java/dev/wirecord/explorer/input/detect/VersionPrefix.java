@@ -1,0 +1,52 @@
+package dev.wirecord.explorer.input.detect;
+import dev.wirecord.explorer.input.ChosenMessage;
+import dev.wirecord.explorer.input.MessageSequence;
+import dev.wirecord.codec.CodecRegistry;
+import java.nio.ByteBuffer;
+
+import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.io.BigEndian;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Detects the int16 version that precedes a data message wherever it is stored, as in the consumer protocol. */
+public final class VersionPrefix {
+
+    private VersionPrefix() {}
+
+    /**
+     * Retries an invalid data message without its first two bytes, if they are one of its versions.
+     *
+     * @param tree the explanation of all the bytes as the message
+     * @param explainer explains a body in a version
+     */
+    public static Recognition check(MessageTree tree, byte[] bytes, BiFunction<byte[], Integer, MessageTree> explainer) {
+        MessageSchema schema = tree.schema();
+        if (tree.isSound() || schema == null || schema.type() != MessageType.DATA || bytes.length < Short.BYTES) {
+            return body(tree, List.of());
+        }
+        int version = BigEndian.getShort(bytes, 0);
+        if (!schema.versions().contains(version)) {
+            return body(tree, List.of());
+        }
+        MessageTree rest = explainer.apply(Arrays.copyOfRange(bytes, Short.BYTES, bytes.length), version);
+        String prefix = "version prefix, " + version;
+        return rest.isSound()
+                ? body(rest, List.of("The bytes begin with an int16 " + prefix + ". Offsets count from after it."))
+                : body(tree, List.of("The bytes may begin with an int16 " + prefix + ". The rest is invalid too: " + rest.failure() + "."));
+    }
+
+    /** Explains bytes as a message that the user chose on a page, and checks them like {@link #check}. */
+    public static Recognition explain(ChosenMessage chosen, byte[] bytes, boolean isFrame, CodecRegistry registry, MessageSequence.Explainers explainers) {
+        MessageTree tree = chosen.explain(bytes, isFrame, registry, explainers);
+        return check(tree, bytes, (body, version) -> explainers.of(registry, body.length).body(tree.schema(), version, ByteBuffer.wrap(body)));
+    }
+
+    private static Recognition body(MessageTree tree, List<String> advice) {
+        return new Recognition("the body of " + tree.root().name() + " v" + tree.version(), tree, advice);
+    }
+}
