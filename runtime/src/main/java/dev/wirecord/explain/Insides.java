@@ -77,7 +77,8 @@ final class Insides {
             new BatchesWalk(this, tree, contents).run(start, end);
         } else if (kind == NodeKind.FIELD) {
             MessageSchema schema = carried.find(field);
-            if (schema != null && !explain(tree, NestedMessage.versioned(schema, strict.between(start, end)), start, end)) {
+            if (schema != null
+                    && !explain(tree, NestedMessage.versioned(schema, strict.between(start, end)), start, end)) {
                 decodeError(tree, schema, start, end);
             }
         }

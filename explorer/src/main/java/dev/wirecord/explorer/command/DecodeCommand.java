@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.command;
-import dev.wirecord.schema.MessageType;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.MessageTree;
@@ -16,6 +15,7 @@ import dev.wirecord.explorer.json.JsonDecoder;
 import dev.wirecord.explorer.json.JsonTexts;
 import dev.wirecord.explorer.json.RecordsForm;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.schema.MessageType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;

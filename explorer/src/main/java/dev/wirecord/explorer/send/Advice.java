@@ -1,12 +1,12 @@
 package dev.wirecord.explorer.send;
-import java.security.cert.CertPathValidatorException;
-import java.security.cert.CertPathValidatorException.BasicReason;
 
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -89,7 +89,8 @@ final class Advice {
     private static boolean isUntrusted(Throwable failure) {
         return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
                 .anyMatch(cause -> cause instanceof CertPathValidatorException invalid
-                        && invalid.getReason() != BasicReason.EXPIRED && invalid.getReason() != BasicReason.NOT_YET_VALID);
+                        && invalid.getReason() != BasicReason.EXPIRED
+                        && invalid.getReason() != BasicReason.NOT_YET_VALID);
     }
 
     private static boolean has(Throwable failure, Class<? extends Throwable> type) {

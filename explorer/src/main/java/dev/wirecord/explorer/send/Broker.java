@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.send;
-import java.time.Duration;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.error.KafkaCodecException;
@@ -13,6 +12,7 @@ import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

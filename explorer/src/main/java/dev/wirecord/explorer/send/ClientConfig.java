@@ -61,7 +61,8 @@ final class ClientConfig {
         text = hasMark ? decode(file, bytes) : text;
         boolean isLibrdkafka =
                 LIBRDKAFKA.matcher(text).find() && !JAVA_ONLY.matcher(text).find();
-        return new ClientConfig(file.toString(), isLibrdkafka ? lines(file, decode(file, bytes)) : properties(file, text));
+        return new ClientConfig(
+                file.toString(), isLibrdkafka ? lines(file, decode(file, bytes)) : properties(file, text));
     }
 
     private static String decode(Path file, byte[] bytes) {
@@ -81,7 +82,9 @@ final class ClientConfig {
             throw new InputException(file + ": \\u must be followed by four hex digits. Write a backslash as \\\\.");
         }
         Map<String, String> values = new TreeMap<>();
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name).trim()));
+        properties
+                .stringPropertyNames()
+                .forEach(name -> values.put(name, properties.getProperty(name).trim()));
         return values;
     }
 
@@ -97,7 +100,9 @@ final class ClientConfig {
             if (equals < 1) {
                 throw new InputException(file + ": line " + (i + 1) + " must have the form NAME=VALUE.");
             }
-            values.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+            values.put(
+                    line.substring(0, equals).strip(),
+                    line.substring(equals + 1).strip());
         }
         return values;
     }

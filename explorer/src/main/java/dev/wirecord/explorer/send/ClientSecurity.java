@@ -1,8 +1,8 @@
 package dev.wirecord.explorer.send;
-import java.time.Duration;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -37,7 +37,8 @@ public final class ClientSecurity {
         hasFile = file != null;
         clientId = config.get("client.id").orElse("wirecord");
         if (tlsOptions != null || protocol.endsWith("SSL")) {
-            TlsConfigs configs = new TlsConfigs(config, Objects.requireNonNullElse(tlsOptions, new TlsFiles(null, null)));
+            TlsConfigs configs =
+                    new TlsConfigs(config, Objects.requireNonNullElse(tlsOptions, new TlsFiles(null, null)));
             tls = configs.context();
             hasKey = configs.hasKey();
         } else {
@@ -50,12 +51,17 @@ public final class ClientSecurity {
         } else {
             credentials = saslOptions;
             String reason = saslOptions != null ? "--sasl is given" : unused;
-            ignore(config, SaslConfigs::isSasl, authenticates ? reason : "clients authenticate through the proxy", warnings);
+            ignore(
+                    config,
+                    SaslConfigs::isSasl,
+                    authenticates ? reason : "clients authenticate through the proxy",
+                    warnings);
         }
         List<String> unsupported = config.takeUnread(
                 name -> TlsConfigs.isTls(name) || SaslConfigs.isSasl(name) || name.startsWith("security."));
         if (!unsupported.isEmpty()) {
-            throw config.error(String.join(", ", unsupported) + (unsupported.size() == 1 ? " is" : " are") + " not supported.");
+            throw config.error(
+                    String.join(", ", unsupported) + (unsupported.size() == 1 ? " is" : " are") + " not supported.");
         }
     }
 
@@ -94,7 +100,8 @@ public final class ClientSecurity {
         String value = config.get("security.protocol").orElse("PLAINTEXT");
         String protocol = value.toUpperCase(Locale.ROOT);
         if (!PROTOCOLS.contains(protocol)) {
-            throw config.error("security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + value + ".");
+            throw config.error(
+                    "security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + value + ".");
         }
         return protocol;
     }

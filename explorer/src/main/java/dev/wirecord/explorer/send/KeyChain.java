@@ -1,8 +1,6 @@
 package dev.wirecord.explorer.send;
-import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
-import java.util.stream.Stream;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,9 +12,11 @@ import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +94,8 @@ record KeyChain(PrivateKey key, List<X509Certificate> certificates) {
     private static Optional<PrivateKey> read(Encoded encodedKey, PublicKey publicKey) throws GeneralSecurityException {
         String algorithm = publicKey.getAlgorithm();
         try {
-            PrivateKey key = KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encodedKey.pkcs8(publicKey)));
+            PrivateKey key = KeyFactory.getInstance(algorithm)
+                    .generatePrivate(new PKCS8EncodedKeySpec(encodedKey.pkcs8(publicKey)));
             return isPair(key, publicKey, SIGNATURES.get(algorithm)) ? Optional.of(key) : Optional.empty();
         } catch (InvalidKeySpecException e) {
             return Optional.empty(); // a key of another algorithm

@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.send;
-import javax.net.ssl.SSLContext;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.input.InputException;
@@ -13,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster behind a proxy that reports its traffic. */

@@ -87,7 +87,8 @@ final class PemText {
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
             // JDK 17 reveals the scheme inside PBES2 only through the parameters' toString().
-            String algorithm = info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
+            String algorithm =
+                    info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
             Cipher cipher = Cipher.getInstance(algorithm);
             cipher.init(
                     Cipher.DECRYPT_MODE,
@@ -95,8 +96,9 @@ final class PemText {
                     info.getAlgParameters());
             return info.getKeySpec(cipher).getEncoded();
         } catch (IOException | GeneralSecurityException e) {
-            throw new InputException(source + " has a key that cannot be decrypted: the password is incorrect, or the JDK"
-                    + " lacks its cipher (" + e.getMessage() + ").");
+            throw new InputException(
+                    source + " has a key that cannot be decrypted: the password is incorrect, or the JDK"
+                            + " lacks its cipher (" + e.getMessage() + ").");
         }
     }
 

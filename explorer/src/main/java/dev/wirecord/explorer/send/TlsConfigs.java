@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Builds an {@link SSLContext} from a client config. Stores from command-line options replace those of the config. */
 final class TlsConfigs {
 
-    private static final String TRUST_CONFIGS = "ssl\\.(truststore\\.(location|password|type|certificates)|ca\\.(location|pem))";
+    private static final String TRUST_CONFIGS =
+            "ssl\\.(truststore\\.(location|password|type|certificates)|ca\\.(location|pem))";
     private static final String KEY_CONFIGS = "ssl\\.(keystore\\.(location|password|type|key|certificate\\.chain)"
             + "|key\\.(location|password|pem)|certificate\\.(location|pem))";
 
@@ -71,7 +72,9 @@ final class TlsConfigs {
 
     private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
         TrustManagerFactory factory = instance(
-                "ssl.trustmanager.algorithm", TrustManagerFactory.getDefaultAlgorithm(), TrustManagerFactory::getInstance);
+                "ssl.trustmanager.algorithm",
+                TrustManagerFactory.getDefaultAlgorithm(),
+                TrustManagerFactory::getInstance);
         factory.init(options.trusted() != null ? options.trusted().read() : trustStore());
         // What remains was replaced by an option, or is the password or type of a store that is not used.
         config.takeUnread(name -> name.matches(TRUST_CONFIGS));
@@ -84,7 +87,8 @@ final class TlsConfigs {
     /** Returns null for the JDK's trust store. */
     private @Nullable KeyStore trustStore() throws IOException, GeneralSecurityException {
         choice("ssl.truststore.type", "JKS", "PKCS12", "PEM");
-        String name = config.oneOf("ssl.truststore.location", "ssl.truststore.certificates", "ssl.ca.location", "ssl.ca.pem")
+        String name = config.oneOf(
+                        "ssl.truststore.location", "ssl.truststore.certificates", "ssl.ca.location", "ssl.ca.pem")
                 .orElse("");
         if (name.isEmpty() || config.get(name).equals(Optional.of("probe"))) {
             return null;
@@ -202,7 +206,8 @@ final class TlsConfigs {
                 .filter(value -> !Arrays.asList(supported).contains(value))
                 .toList();
         if (!unknown.isEmpty()) {
-            throw config.error(name + " must list names that this JDK supports, but has " + String.join(", ", unknown) + ".");
+            throw config.error(
+                    name + " must list names that this JDK supports, but has " + String.join(", ", unknown) + ".");
         }
         return values;
     }

@@ -1,6 +1,4 @@
 package dev.wirecord.explorer.serve;
-import dev.wirecord.explorer.input.detect.VersionPrefix;
-import dev.wirecord.explorer.input.Recognition;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -12,6 +10,8 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.InputReader;
 import dev.wirecord.explorer.input.MessageSequence;
+import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonMismatchException;
 import dev.wirecord.explorer.json.JsonTextException;

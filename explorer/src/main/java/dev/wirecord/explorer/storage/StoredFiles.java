@@ -1,18 +1,18 @@
 package dev.wirecord.explorer.storage;
-import java.util.Set;
-import java.util.HashSet;
-import java.nio.file.AccessDeniedException;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explorer.input.InputException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -68,7 +68,11 @@ public final class StoredFiles {
             throw new InputException(path + " has no files of a broker: segments, indexes or checkpoints");
         }
         if (walk.skipped > 0) {
-            report.warn("Skipped " + (walk.skipped == 1 ? "1 file that is not a broker's: " : walk.skipped + " files that are not a broker's, such as ") + walk.firstSkipped);
+            report.warn("Skipped "
+                    + (walk.skipped == 1
+                            ? "1 file that is not a broker's: "
+                            : walk.skipped + " files that are not a broker's, such as ")
+                    + walk.firstSkipped);
         }
     }
 

@@ -65,8 +65,14 @@ class CommandConfigTest {
         SaslUsers users = SaslUsers.of(Map.of("alice", "s3cret", "bob", "a\\b \"c\";#=\u00e9"));
         sasl = MockBroker.builder().sasl(users).start();
         saslTls = MockBroker.builder().sasl(users).tls(key.identity()).start();
-        mutualTls = MockBroker.builder().tls(key.identity()).requireClientCertificates().start();
-        misnamed = MockBroker.builder().tls(otherHost.identity()).requireClientCertificates().start();
+        mutualTls = MockBroker.builder()
+                .tls(key.identity())
+                .requireClientCertificates()
+                .start();
+        misnamed = MockBroker.builder()
+                .tls(otherHost.identity())
+                .requireClientCertificates()
+                .start();
         String certificate = Files.readString(key.certificatePem());
         String encrypted = TestKey.pem("ENCRYPTED PRIVATE KEY", encrypt(privateKey(key), "keypass"));
         placeholders = Map.of(
@@ -113,7 +119,9 @@ class CommandConfigTest {
                         + "ssl.keystore.password=changeit\nssl.key.password=keypass\n"
             })
     void saslOverTls(String configs) throws Exception {
-        assertBothConnect(saslTls, "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN + ALICE + configs);
+        assertBothConnect(
+                saslTls,
+                "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN + ALICE + configs);
     }
 
     @ParameterizedTest
@@ -156,14 +164,16 @@ class CommandConfigTest {
     void anIncorrectPassword() throws Exception {
         assertBothFail(
                 sasl,
-                "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN + ALICE.replace("s3", "x"),
+                "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN
+                        + ALICE.replace("s3", "x"),
                 "Check sasl.mechanism, the user name and the password.");
     }
 
     @Test
     void librdkafkaNamesHaveNoEscapesInAnyEncoding() throws Exception {
-        String configs = "# kcat.conf\r\nsecurity.protocol=sasl_ssl\r\nsasl.mechanisms=SCRAM-SHA-512\r\nsasl.username=bob\r\n"
-                + "sasl.password=a\\b \"c\";#=\u00e9\r\nssl.ca.location=@ca\r\nenable.ssl.certificate.verification=true";
+        String configs =
+                "# kcat.conf\r\nsecurity.protocol=sasl_ssl\r\nsasl.mechanisms=SCRAM-SHA-512\r\nsasl.username=bob\r\n"
+                        + "sasl.password=a\\b \"c\";#=\u00e9\r\nssl.ca.location=@ca\r\nenable.ssl.certificate.verification=true";
 
         assertEquals("", warnings(send(saslTls, file(configs, UTF_8)).expect(0)));
         send(saslTls, file("\ufeff" + configs, UTF_8)).expect(0);
@@ -173,14 +183,25 @@ class CommandConfigTest {
     @Test
     void librdkafkaReadsBareRsaAndEcKeysFromTheirOwnFile() throws Exception {
         Path rsa = Files.writeString(folder.resolve("rsa.key"), TestKey.pem("RSA PRIVATE KEY", bare(privateKey(key))));
-        Path ec = Files.writeString(folder.resolve("ec.key"), TestKey.pem("EC PRIVATE KEY", bare(privateKey(otherHost))));
+        Path ec =
+                Files.writeString(folder.resolve("ec.key"), TestKey.pem("EC PRIVATE KEY", bare(privateKey(otherHost))));
         Path directory = Files.createDirectory(folder.resolve("certs"));
         Files.copy(otherHost.certificatePem(), directory.resolve("ca.crt"));
 
-        send(mutualTls, file("security.protocol=ssl\nssl.ca.location=@ca\nssl.certificate.location=@ca\nssl.key.location=" + rsa, UTF_8))
+        send(
+                        mutualTls,
+                        file(
+                                "security.protocol=ssl\nssl.ca.location=@ca\nssl.certificate.location=@ca\nssl.key.location="
+                                        + rsa,
+                                UTF_8))
                 .expect(0);
-        send(misnamed, file("security.protocol=ssl\nssl.endpoint.identification.algorithm=none\nssl.ca.location=" + directory
-                        + "\nssl.certificate.location=" + otherHost.certificatePem() + "\nssl.key.location=" + ec, UTF_8))
+        send(
+                        misnamed,
+                        file(
+                                "security.protocol=ssl\nssl.endpoint.identification.algorithm=none\nssl.ca.location="
+                                        + directory + "\nssl.certificate.location=" + otherHost.certificatePem()
+                                        + "\nssl.key.location=" + ec,
+                                UTF_8))
                 .expect(0);
     }
 
@@ -203,7 +224,8 @@ class CommandConfigTest {
                 "sasl.jaas.config=" + PLAIN + " required username=a password \"s3cret\"; | of the form name=\"value\"",
                 "sasl.jaas.config=" + PLAIN + " required password=s3cret; | must have the option username.",
                 "sasl.jaas.config=" + PLAIN + " required; " + PLAIN + " required; | exactly one login module",
-                "sasl.jaas.config=" + SCRAM + " required username=a password=s3cret tokenauth=true; | options: tokenauth.",
+                "sasl.jaas.config=" + SCRAM
+                        + " required username=a password=s3cret tokenauth=true; | options: tokenauth.",
                 "config.providers=env~ssl.key.password=${env:s3cret} | ssl.key.password refers to a config provider",
                 "ssl.engine.factory.class=x~ssl.crl.location=y | ssl.crl.location, ssl.engine.factory.class are not supported.",
                 "ssl.trustore.location=x | ssl.trustore.location is not supported.",
@@ -226,7 +248,9 @@ class CommandConfigTest {
     void anInvalidOrUnsupportedConfigIsNamedWithoutSecrets(String lines, String expected) throws IOException {
         String valid = "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN + ALICE;
 
-        String err = send(saslTls, file(valid + lines.replace('~', '\n'), ISO_8859_1)).expect(1).err();
+        String err = send(saslTls, file(valid + lines.replace('~', '\n'), ISO_8859_1))
+                .expect(1)
+                .err();
 
         assertTrue(err.contains(expected), err);
         assertEquals(1, err.lines().count(), err);
@@ -247,10 +271,21 @@ class CommandConfigTest {
 
     @Test
     void optionsOverrideTheFile() throws IOException {
-        Path file = file("security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI\nssl.truststore.location=/none", ISO_8859_1);
+        Path file =
+                file("security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI\nssl.truststore.location=/none", ISO_8859_1);
         String password = Files.writeString(folder.resolve("alice"), "s3cret").toString();
 
-        send(saslTls, file, "--truststore", key.certificatePem().toString(), "--sasl", "PLAIN", "--user", "alice", "--password-file", password)
+        send(
+                        saslTls,
+                        file,
+                        "--truststore",
+                        key.certificatePem().toString(),
+                        "--sasl",
+                        "PLAIN",
+                        "--user",
+                        "alice",
+                        "--password-file",
+                        password)
                 .expect(0);
     }
 
@@ -263,7 +298,8 @@ class CommandConfigTest {
                 "proxy", saslTls.address(), "--port", "0", "--command-config", upstream.toString())) {
             String address = proxy.await("start at (\\S+)");
 
-            Run.of("send", address, "Metadata", "--command-config", client.toString()).expect(0);
+            Run.of("send", address, "Metadata", "--command-config", client.toString())
+                    .expect(0);
             Run.of("send", address, "Metadata").expect(1);
 
             assertEquals("audit", proxy.await("\"(\\w+)\".*SaslAuthenticate"));
@@ -304,7 +340,8 @@ class CommandConfigTest {
     }
 
     private static String warnings(Run run) {
-        return String.join("", run.err().lines().filter(line -> line.contains("warning")).toList());
+        return String.join(
+                "", run.err().lines().filter(line -> line.contains("warning")).toList());
     }
 
     private static Path file(String configs, Charset charset) throws IOException {
@@ -344,7 +381,9 @@ class CommandConfigTest {
     private static byte[] encrypt(Key privateKey, String password) throws Exception {
         String algorithm = "PBEWithSHA1AndDESede";
         Cipher cipher = Cipher.getInstance(algorithm);
-        cipher.init(Cipher.ENCRYPT_MODE, SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())));
+        cipher.init(
+                Cipher.ENCRYPT_MODE,
+                SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())));
         byte[] encrypted = cipher.doFinal(privateKey.getEncoded());
         AlgorithmParameters parameters = cipher.getParameters();
         return new EncryptedPrivateKeyInfo(parameters, encrypted).getEncoded();

@@ -27,7 +27,8 @@ class ConsumerProtocolTest {
     }
 
     private static String assignment(int version) {
-        return hex(ConsumerProtocol.serializeAssignment(new Assignment(List.of(new TopicPartition("t", 7))), (short) version));
+        return hex(ConsumerProtocol.serializeAssignment(
+                new Assignment(List.of(new TopicPartition("t", 7))), (short) version));
     }
 
     @ParameterizedTest
@@ -35,8 +36,11 @@ class ConsumerProtocolTest {
     void theVersionPrefixIsReadAndReported(int version) {
         String note = "The bytes begin with an int16 version prefix, " + version + ". Offsets count from after it.";
 
-        String out = Run.of("explain", "-b", "-a", ASSIGNMENT, "-v", "1", assignment(version)).expect(0).out();
-        Run decoded = Run.of("decode", "-b", "-a", ASSIGNMENT, "-v", "1", assignment(version)).expect(0);
+        String out = Run.of("explain", "-b", "-a", ASSIGNMENT, "-v", "1", assignment(version))
+                .expect(0)
+                .out();
+        Run decoded = Run.of("decode", "-b", "-a", ASSIGNMENT, "-v", "1", assignment(version))
+                .expect(0);
 
         assertTrue(out.startsWith("Read as the body of " + ASSIGNMENT + " v" + version + ", from hex.\n" + note), out);
         assertEquals(7, decoded.json().at("/assignedPartitions/0/partitions/0").asInt());
@@ -45,7 +49,16 @@ class ConsumerProtocolTest {
 
     @Test
     void aBareBodyNeedsNoPrefix() {
-        String out = Run.of("explain", "-b", "-a", ASSIGNMENT, "-v", "1", assignment(1).substring(4)).expect(0).out();
+        String out = Run.of(
+                        "explain",
+                        "-b",
+                        "-a",
+                        ASSIGNMENT,
+                        "-v",
+                        "1",
+                        assignment(1).substring(4))
+                .expect(0)
+                .out();
 
         assertFalse(out.contains("version prefix"), out);
     }
@@ -54,7 +67,9 @@ class ConsumerProtocolTest {
     void truncatedBytesWithAPrefixNameTheField() {
         String truncated = assignment(1).substring(0, assignment(1).length() - 2);
 
-        String out = Run.of("explain", "-b", "-a", ASSIGNMENT, "-v", "1", truncated).expect(1).out();
+        String out = Run.of("explain", "-b", "-a", ASSIGNMENT, "-v", "1", truncated)
+                .expect(1)
+                .out();
 
         assertTrue(out.contains("may begin with an int16 version prefix, 1. The rest is invalid too: userData"), out);
     }
@@ -62,10 +77,13 @@ class ConsumerProtocolTest {
     @Test
     void aTruncatedSubscriptionInsideAMessageNamesTheField() {
         // Version 0 ends before ownedPartitions, which version 1 has.
-        String body = hex(ConsumerProtocol.serializeSubscription(new Subscription(List.of("t")), (short) 0)).substring(4);
+        String body = hex(ConsumerProtocol.serializeSubscription(new Subscription(List.of("t")), (short) 0))
+                .substring(4);
         String join = "000167 00002710 0000 0008636f6e73756d6572 00000001 000172 0000000d 0001" + body;
 
-        String out = Run.of("explain", "-b", "-a", "JoinGroup", "-v", "0", join).expect(0).out();
+        String out = Run.of("explain", "-b", "-a", "JoinGroup", "-v", "0", join)
+                .expect(0)
+                .out();
 
         assertTrue(out.contains("not decoded as ConsumerProtocolSubscription: ownedPartitions: "), out);
     }

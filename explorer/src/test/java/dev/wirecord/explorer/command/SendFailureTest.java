@@ -37,7 +37,8 @@ class SendFailureTest {
         String address = "127.0.0.1:" + gone.getLocalPort();
 
         assertFails(
-                "Cannot connect to " + address + ": Connection refused. Check the port, and that the broker is running.",
+                "Cannot connect to " + address
+                        + ": Connection refused. Check the port, and that the broker is running.",
                 Run.of("send", address, "Metadata"));
     }
 
@@ -57,7 +58,8 @@ class SendFailureTest {
         try (KafkaServer server = KafkaServer.start()) {
             server.on(HeartbeatRequest.class).answerLater(request -> new CompletableFuture<>());
             assertFails(
-                    server.address() + " did not respond to Heartbeat within 2 s. Increase --timeout SECONDS to wait longer.",
+                    server.address()
+                            + " did not respond to Heartbeat within 2 s. Increase --timeout SECONDS to wait longer.",
                     Run.of("send", server.address(), "Heartbeat", "--timeout", "2"));
         }
     }

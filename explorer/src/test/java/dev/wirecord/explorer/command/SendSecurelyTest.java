@@ -144,7 +144,8 @@ class SendSecurelyTest {
         Path umlaut = Files.writeString(folder.resolve("umlaut"), "gr\u00fc\u00dfe");
         try (KafkaServer server = start(KafkaServer.builder())) {
             assertFails(
-                    "The key in " + twoPasswords + " must have the same password as the key store. Change it with: keytool",
+                    "The key in " + twoPasswords
+                            + " must have the same password as the key store. Change it with: keytool",
                     heartbeat(server, "--keystore", twoPasswords, "--keystore-password-file", key.passwordFile()));
             assertFails(
                     "only with a password of ASCII characters",
@@ -156,9 +157,12 @@ class SendSecurelyTest {
     void filesWithoutWhatTheyShouldHave() throws Exception {
         try (KafkaServer server = start(KafkaServer.builder())) {
             Path openSsl = Files.writeString(
-                    folder.resolve("key.pem"), "-----BEGIN DSA PRIVATE KEY-----\nAAAA\n-----END DSA PRIVATE KEY-----\n");
+                    folder.resolve("key.pem"),
+                    "-----BEGIN DSA PRIVATE KEY-----\nAAAA\n-----END DSA PRIVATE KEY-----\n");
             assertEquals(
-"wirecord: " + openSsl + " has an unsupported kind of DSA PRIVATE KEY. Convert it to PKCS#8: openssl pkcs8" + " -topk8 -in KEY -out key.pem\n",
+                    "wirecord: " + openSsl
+                            + " has an unsupported kind of DSA PRIVATE KEY. Convert it to PKCS#8: openssl pkcs8"
+                            + " -topk8 -in KEY -out key.pem\n",
                     heartbeat(server, "--keystore", openSsl).expect(1).err());
             assertEquals(
                     "wirecord: " + key.store() + " has no certificate that can be read without its password.\n",

@@ -1,6 +1,4 @@
 package dev.wirecord.explorer.command;
-import java.util.List;
-import java.util.ArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,7 +6,9 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -32,8 +32,8 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
     static TestKey create(Path folder, String algorithm, String subjectAltName) throws Exception {
         Path store = folder.resolve("broker.p12");
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        String options = "-genkeypair -alias broker -keyalg " + algorithm + " -dname CN=broker -ext san=" + subjectAltName + " -storetype PKCS12"
-                + " -storepass " + new String(PASSWORD) + " -keystore";
+        String options = "-genkeypair -alias broker -keyalg " + algorithm + " -dname CN=broker -ext san="
+                + subjectAltName + " -storetype PKCS12" + " -storepass " + new String(PASSWORD) + " -keystore";
         List<String> command = new ArrayList<>(List.of(options.split(" ")));
         command.add(0, keytool.toString());
         command.add(store.toString());

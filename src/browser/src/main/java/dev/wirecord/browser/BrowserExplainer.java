@@ -1,6 +1,4 @@
 package dev.wirecord.browser;
-import dev.wirecord.explorer.input.detect.VersionPrefix;
-import java.util.ArrayList;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.KafkaCodecException;
@@ -12,11 +10,13 @@ import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.InputReader;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.names.UnknownNameException;
 import dev.wirecord.explorer.schemas.ReadSchemas;
 import dev.wirecord.explorer.site.MessageView;
 import dev.wirecord.explorer.site.MessageViews;
 import dev.wirecord.explorer.text.VisibleText;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -24,8 +24,9 @@ public final class LoginOptions {
     @Option(
             names = "--sasl",
             paramLabel = "MECHANISM",
-            description = "Authenticate with ${COMPLETION-CANDIDATES}. PLAIN and OAUTHBEARER send the secret itself, so use"
-                    + " them with --tls.")
+            description =
+                    "Authenticate with ${COMPLETION-CANDIDATES}. PLAIN and OAUTHBEARER send the secret itself, so use"
+                            + " them with --tls.")
     private @Nullable SaslMechanism mechanism;
 
     @Option(names = "--user", paramLabel = "NAME", description = "The SASL user name; not for OAUTHBEARER.")
@@ -34,9 +35,8 @@ public final class LoginOptions {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description =
-                    "The file with the password or token, - for standard input. Default: the environment"
-                            + " variable " + VARIABLE + ".")
+            description = "The file with the password or token, - for standard input. Default: the environment"
+                    + " variable " + VARIABLE + ".")
     private @Nullable Path passwordFile;
 
     /** Returns the credentials, or null without {@code --sasl}. */
@@ -47,12 +47,14 @@ public final class LoginOptions {
         }
         boolean isToken = mechanism == SaslMechanism.OAUTHBEARER;
         require(isToken || user != null, "--sasl " + mechanism + " requires --user NAME");
-        require(!isToken || user == null, "--user cannot be combined with " + mechanism + ": the token identifies the user");
+        require(
+                !isToken || user == null,
+                "--user cannot be combined with " + mechanism + ": the token identifies the user");
         String secret = Secret.read(passwordFile, VARIABLE);
         require(
                 secret != null,
-                "--sasl requires a " + (isToken ? "token" : "password") + ", from --password-file FILE or the environment"
-                        + " variable " + VARIABLE);
+                "--sasl requires a " + (isToken ? "token" : "password")
+                        + ", from --password-file FILE or the environment" + " variable " + VARIABLE);
         return new Credentials(mechanism, isToken ? "" : requireNonNull(user), requireNonNull(secret));
     }
 

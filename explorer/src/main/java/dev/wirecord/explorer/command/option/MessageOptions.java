@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.command.option;
-import dev.wirecord.explorer.input.detect.VersionPrefix;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
@@ -10,6 +9,7 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.input.Recognizer;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.io.BigEndian;
@@ -149,7 +149,8 @@ public final class MessageOptions {
         MessageSchema schema = new MessageNames(registry).message(api, type());
         int number = VersionNames.version(schema, version);
         MessageTree tree = explainer.body(schema, number, ByteBuffer.wrap(bytes));
-        return VersionPrefix.check(tree, bytes, (rest, prefixed) -> explainer.body(schema, prefixed, ByteBuffer.wrap(rest)));
+        return VersionPrefix.check(
+                tree, bytes, (rest, prefixed) -> explainer.body(schema, prefixed, ByteBuffer.wrap(rest)));
     }
 
     private Recognition response(CodecRegistry registry, Explainer explainer, byte[] bytes) {

@@ -1,17 +1,17 @@
 package dev.wirecord.explorer.command.option;
+
 import dev.wirecord.explorer.send.ClientSecurity;
 import dev.wirecord.explorer.send.Credentials;
-import dev.wirecord.explorer.text.VisibleText;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Spec.Target;
-import picocli.CommandLine.Model.CommandSpec;
-
 import dev.wirecord.explorer.send.KeyFile;
 import dev.wirecord.explorer.send.TlsFiles;
+import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
 
 /** The client config file and the TLS options for connections to brokers. */
 public final class TlsOptions {
@@ -26,16 +26,10 @@ public final class TlsOptions {
                     + " or librdkafka. Options override it.")
     private @Nullable Path config;
 
-    @Option(
-            names = "--tls",
-            description =
-                    "Use TLS with the JDK's trust store. --truststore and --keystore imply it.")
+    @Option(names = "--tls", description = "Use TLS with the JDK's trust store. --truststore and --keystore imply it.")
     private boolean tls;
 
-    @Option(
-            names = "--truststore",
-            paramLabel = "FILE",
-            description = "The trust store: PEM, PKCS12 or JKS.")
+    @Option(names = "--truststore", paramLabel = "FILE", description = "The trust store: PEM, PKCS12 or JKS.")
     private @Nullable Path truststore;
 
     @Option(

@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.input;
-import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.explorer.input.dump.DumpForm;
 import dev.wirecord.explorer.input.dump.GridForm;
@@ -10,6 +9,7 @@ import dev.wirecord.explorer.input.literal.HexForm;
 import dev.wirecord.explorer.input.literal.LiteralForm;
 import dev.wirecord.explorer.input.log.LineForm;
 import dev.wirecord.explorer.input.text.BytesForm;
+import dev.wirecord.explorer.input.text.TextLines;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.wirecord.explorer.input;
-import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.explorer.input.literal.Base64Form;
 import dev.wirecord.explorer.input.text.Letters;
+import dev.wirecord.explorer.input.text.TextLines;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,9 +32,7 @@ final class FileBytes {
         if (signed.isPresent()) {
             return signed.get();
         }
-        return isMostlyDigits(text) || Base64Form.isMeant(text)
-                ? BytesText.plain(text)
-                : GivenBytes.raw(content);
+        return isMostlyDigits(text) || Base64Form.isMeant(text) ? BytesText.plain(text) : GivenBytes.raw(content);
     }
 
     private static boolean isMostlyDigits(String text) {

@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.input;
-import dev.wirecord.explorer.input.text.TextLines;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.input.log.ClientLog;
@@ -7,6 +6,7 @@ import dev.wirecord.explorer.input.log.JsonForm;
 import dev.wirecord.explorer.input.log.JsonTextForm;
 import dev.wirecord.explorer.input.log.ProxyForm;
 import dev.wirecord.explorer.input.text.BytesForm;
+import dev.wirecord.explorer.input.text.TextLines;
 import dev.wirecord.explorer.json.JsonSign;
 import java.util.List;
 import java.util.Optional;

@@ -77,7 +77,8 @@ class FileBytesTest {
 
         assertArrayEquals(FRAME, bytes(hex.getBytes(StandardCharsets.UTF_8)));
         assertArrayEquals(FRAME, bytes((hex + "\n").getBytes(StandardCharsets.UTF_8)));
-        assertArrayEquals(FRAME, bytes((("# a long licence" + end).repeat(500) + hex).getBytes(StandardCharsets.UTF_8)));
+        assertArrayEquals(
+                FRAME, bytes((("# a long licence" + end).repeat(500) + hex).getBytes(StandardCharsets.UTF_8)));
         assertArrayEquals(FRAME, BytesText.read(hex + "\n").bytes());
     }
 }

@@ -1,14 +1,14 @@
 package dev.wirecord.explorer.input.detect;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.input.MessageSequence;
-import dev.wirecord.codec.CodecRegistry;
-import java.nio.ByteBuffer;
-
-import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -24,7 +24,8 @@ public final class VersionPrefix {
      * @param tree the explanation of all the bytes as the message
      * @param explainer explains a body in a version
      */
-    public static Recognition check(MessageTree tree, byte[] bytes, BiFunction<byte[], Integer, MessageTree> explainer) {
+    public static Recognition check(
+            MessageTree tree, byte[] bytes, BiFunction<byte[], Integer, MessageTree> explainer) {
         MessageSchema schema = tree.schema();
         if (tree.isSound() || schema == null || schema.type() != MessageType.DATA || bytes.length < Short.BYTES) {
             return body(tree, List.of());
@@ -37,13 +38,25 @@ public final class VersionPrefix {
         String prefix = "version prefix, " + version;
         return rest.isSound()
                 ? body(rest, List.of("The bytes begin with an int16 " + prefix + ". Offsets count from after it."))
-                : body(tree, List.of("The bytes may begin with an int16 " + prefix + ". The rest is invalid too: " + rest.failure() + "."));
+                : body(
+                        tree,
+                        List.of("The bytes may begin with an int16 " + prefix + ". The rest is invalid too: "
+                                + rest.failure() + "."));
     }
 
     /** Explains bytes as a message that the user chose on a page, and checks them like {@link #check}. */
-    public static Recognition explain(ChosenMessage chosen, byte[] bytes, boolean isFrame, CodecRegistry registry, MessageSequence.Explainers explainers) {
+    public static Recognition explain(
+            ChosenMessage chosen,
+            byte[] bytes,
+            boolean isFrame,
+            CodecRegistry registry,
+            MessageSequence.Explainers explainers) {
         MessageTree tree = chosen.explain(bytes, isFrame, registry, explainers);
-        return check(tree, bytes, (body, version) -> explainers.of(registry, body.length).body(tree.schema(), version, ByteBuffer.wrap(body)));
+        return check(
+                tree,
+                bytes,
+                (body, version) ->
+                        explainers.of(registry, body.length).body(tree.schema(), version, ByteBuffer.wrap(body)));
     }
 
     private static Recognition body(MessageTree tree, List<String> advice) {

@@ -34,8 +34,8 @@ final class LiteralReader {
     private static final Set<String> CASTS = Set.of("byte", "uint8", "int8", "char", "u8", "i8", "uint8_t");
 
     /** Other words that convert a number without changing it. */
-    private static final Set<String> CONVERSIONS = Set.of(
-            "as", "signed", "unsigned", "int8_t", "u_char", "sbyte", "Byte", "toByte", "UInt8", "Int8");
+    private static final Set<String> CONVERSIONS =
+            Set.of("as", "signed", "unsigned", "int8_t", "u_char", "sbyte", "Byte", "toByte", "UInt8", "Int8");
 
     /** Operators whose result would have to be computed. */
     private static final String OPERATORS = "*&+|/%~-?";

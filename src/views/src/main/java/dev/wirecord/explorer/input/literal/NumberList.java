@@ -118,7 +118,11 @@ final class NumberList {
     /** Throws an {@link InputException} at the first name or operator, if there is one. */
     void requireKnown() {
         if (unknown != NOWHERE) {
-            throw InputException.at(text, unknown, "\"" + text.substring(unknown, unknownEnd) + "\" cannot be evaluated. Replace the expression with its value.");
+            throw InputException.at(
+                    text,
+                    unknown,
+                    "\"" + text.substring(unknown, unknownEnd)
+                            + "\" cannot be evaluated. Replace the expression with its value.");
         }
     }
 
