@@ -247,7 +247,7 @@ public final class ExplainCommand implements Callable<Integer> {
         if (found.tree() != null) {
             for (Failure failure : found.tree().failures()) {
                 out.println(
-                        Paint.text(output.ansi(), "The bytes are wrong: " + failure + ".", Style.bold, Style.fg_red));
+                        Paint.text(output.ansi(), "Invalid bytes: " + failure + ".", Style.bold, Style.fg_red));
             }
             out.println();
             ByteGrid grid = messages.grid(found.tree());

@@ -29,7 +29,7 @@ public record LongPage(List<String> notes, String text) {
         List<String> texts = new ArrayList<>();
         for (MessageTree message : found.messages()) {
             MessageTree tree = numbers.in(message);
-            tree.failures().forEach(failure -> notes.add("The bytes are wrong: " + failure + "."));
+            tree.failures().forEach(failure -> notes.add("Invalid bytes: " + failure + "."));
             String bytes = ByteGrid.of(tree, ROWS_AT_EACH_END).toText();
             texts.add(tree.title() + "\n\n" + bytes + "\n" + TextRenderer.render(tree, ELEMENTS));
         }

@@ -146,7 +146,7 @@ class ExplainCommandTest {
 
         assertTrue(run.out().contains("The frame says that it has 32 bytes and 21 are there"), run.out());
         assertTrue(
-                run.out().contains("The bytes are wrong: generationId, byte 0x0017: expected an int32 (2 bytes left)."),
+                run.out().contains("Invalid bytes: generationId, byte 0x0017: expected an int32 (2 bytes left)."),
                 run.out());
         assertTrue(run.out().contains("= \"group\" (compact, len+1=6)"), run.out());
         assertEquals("", run.err());
@@ -159,7 +159,7 @@ class ExplainCommandTest {
         produce[produce.length - 3 - 20] ^= 1;
         Run run = Run.of("explain", hex(produce)).expect(1);
 
-        assertTrue(run.out().contains("The bytes are wrong: topicData[0].partitionData[0].records"), run.out());
+        assertTrue(run.out().contains("Invalid bytes: topicData[0].partitionData[0].records"), run.out());
         assertFalse(Run.of("explain", "--json", hex(produce))
                 .expect(1)
                 .json()
