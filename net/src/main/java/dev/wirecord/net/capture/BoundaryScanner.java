@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BoundaryScanner {
 
-    static final int MAX_BUFFERED_BYTES = 16 << 20;
+    static final int MAX_BUFFERED_BYTES = 8 << 20;
 
     private static final int SETTLE_MILLIS = 1000;
 

@@ -69,10 +69,12 @@ final class ConnectionTable {
             connection = new TcpConnection(segment, checks, events);
             connections.put(key, connection);
         }
+        long buffered = connection.bufferedBytes();
         connection.accept(segment, now);
+        bytesSinceMemoryCheck += Math.max(connection.bufferedBytes() - buffered, 0);
         schedule(connection);
         runTimers();
-        limitMemory(segment);
+        limitMemory();
     }
 
     private void advanceClock(long millis) {
@@ -102,14 +104,15 @@ final class ConnectionTable {
     }
 
     /** Evicts in batches, so that sorting costs little per packet. */
-    private void limitMemory(TcpSegment segment) {
+    private void limitMemory() {
         if (connections.size() > MAX_CONNECTIONS) {
-            // Closed connections, SYN floods and other protocols go first.
-            Comparator<TcpConnection> order =
-                    Comparator.comparing(TcpConnection::isKafka).thenComparingLong(TcpConnection::lastPacket);
+            // Closed connections, SYN floods and other protocols go first, but not a handshake that is in progress.
+            long recent = now.packets() - MAX_CONNECTIONS / 10;
+            Comparator<TcpConnection> order = Comparator.comparing(
+                            (TcpConnection each) -> each.isKafka() || each.lastPacket() > recent)
+                    .thenComparingLong(TcpConnection::lastPacket);
             sorted(order).subList(0, MAX_CONNECTIONS / 4).forEach(this::evict);
         }
-        bytesSinceMemoryCheck += Chunk.weight(segment);
         if (bytesSinceMemoryCheck > MEMORY_CHECK_INTERVAL) {
             bytesSinceMemoryCheck = 0;
             long excess = connections.values().stream()

@@ -12,7 +12,7 @@ final class FrameAssembler {
     /** A size prefix alone allocates no more than this. */
     private static final int INITIAL_CAPACITY = 1 << 14;
 
-    private static final int GROWTH = 8;
+    private static final int GROWTH = 4;
     private static final byte[] NO_BYTES = {};
 
     /** Takes the frames of one direction. */

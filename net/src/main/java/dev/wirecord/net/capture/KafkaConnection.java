@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,15 +87,13 @@ final class KafkaConnection {
         if (isForeign) {
             return;
         }
-        KafkaDirection direction = directions[side];
         if (matcher == null) {
             unidentified.observe(side, chunk);
         } else if (chunk.missing() > 0) {
             events.count(Loss.MISSING_BYTES, chunk.missing());
         }
         if (chunk.isGap()) {
-            direction.gapTime = direction.gapBytes == 0 ? chunk.segment().time() : direction.gapTime;
-            direction.gapBytes += chunk.missing();
+            directions[side].addGap(chunk);
         } else if (matcher != null) {
             reportGaps(matcher);
         }
@@ -105,18 +102,8 @@ final class KafkaConnection {
     }
 
     private void reportGaps(ExchangeMatcher receiver) {
-        reportGap(receiver, client);
-        reportGap(receiver, 1 - client);
-    }
-
-    private void reportGap(ExchangeMatcher receiver, int side) {
-        KafkaDirection direction = directions[side];
-        if (direction.gapBytes > 0) {
-            String detail = direction.gapBytes + (direction.gapBytes == 1 ? " byte" : " bytes") + " from the "
-                    + (side == client ? "client" : "broker") + " missing from the capture";
-            receiver.report(Kind.GAP, direction.gapTime, detail, direction.gapBytes);
-            direction.gapBytes = 0;
-        }
+        directions[client].reportGap(receiver, "client");
+        directions[1 - client].reportGap(receiver, "broker");
     }
 
     private void replay(CaptureTime now) {
@@ -150,7 +137,7 @@ final class KafkaConnection {
             frame(side, chunk, now);
         } else {
             directions[side].stopSearch();
-            release(1 - side, Long.MAX_VALUE, held -> {});
+            directions[1 - side].release(Long.MAX_VALUE, held -> {});
         }
     }
 
@@ -240,10 +227,10 @@ final class KafkaConnection {
         List<Work> merged = new ArrayList<>();
         if (isFound) {
             for (Chunk chunk : scanner.remainder()) {
-                release(1 - side, chunk.offset(), held -> merged.add(new Work(1 - side, held, true)));
+                directions[1 - side].release(chunk.offset(), held -> merged.add(new Work(1 - side, held, true)));
                 merged.add(new Work(side, chunk, side != 1 - client));
             }
-            release(1 - side, Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held, true)));
+            directions[1 - side].release(Long.MAX_VALUE, held -> merged.add(new Work(1 - side, held, true)));
             prepend(merged);
             if (matcher == null) {
                 long replayed = work.stream()
@@ -254,19 +241,11 @@ final class KafkaConnection {
             synchronize(side);
         } else {
             long offset = scanner.hasCandidate() ? scanner.position() : Long.MAX_VALUE;
-            release(1 - side, offset, held -> merged.add(new Work(1 - side, held, false)));
+            directions[1 - side].release(offset, held -> merged.add(new Work(1 - side, held, false)));
             // While the roles are unknown, the other side's own scanner has these chunks, too.
             prepend(side == client ? merged : List.of());
         }
         return isFound;
-    }
-
-    private void release(int side, long peerOffset, Consumer<Chunk> receiver) {
-        for (Chunk held = directions[side].release(peerOffset);
-                held != null;
-                held = directions[side].release(peerOffset)) {
-            receiver.accept(held);
-        }
     }
 
     /** Starts to assemble frames at the next chunk of a side. The first side that gets here is the client. */
@@ -277,7 +256,7 @@ final class KafkaConnection {
             matcher = new ExchangeMatcher(tcp.endpoint(side), broker, tcp.direction(1 - side), events);
             events.addBrokerPort(broker.port());
             events.count(Loss.MISSING_BYTES, unidentified.missingBytes());
-            release(side, Long.MAX_VALUE, held -> {});
+            directions[side].release(Long.MAX_VALUE, held -> {});
             directions[1 - side].stopSearch();
             reportGaps(matcher);
         }

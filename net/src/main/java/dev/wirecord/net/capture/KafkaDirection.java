@@ -1,14 +1,16 @@
 package dev.wirecord.net.capture;
 
+import dev.wirecord.net.capture.CaptureEvent.Kind;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The framing state of one direction: either it is at a known position in a frame, or it searches for a boundary. */
 final class KafkaDirection {
 
     /** A chunk that waits for the search in the other direction, which had reached {@code peerOffset} when the chunk arrived. */
-    record Held(Chunk chunk, long peerOffset) {}
+    private record Held(Chunk chunk, long peerOffset) {}
 
     @Nullable FrameAssembler assembler;
 
@@ -21,9 +23,9 @@ final class KafkaDirection {
     long origin = Long.MIN_VALUE;
 
     /** The length of the current gap, which is reported before the next captured bytes. */
-    long gapBytes;
+    private long gapBytes;
 
-    Instant gapTime = Instant.EPOCH;
+    private Instant gapTime = Instant.EPOCH;
 
     private final ArrayDeque<Held> held = new ArrayDeque<>(0);
     private long heldBytes;
@@ -46,14 +48,27 @@ final class KafkaDirection {
         heldBytes += chunk.weight();
     }
 
-    /** Removes the next held chunk if it arrived before the other direction had passed an offset. */
-    @Nullable Chunk release(long peerOffset) {
-        if (held.isEmpty() || held.element().peerOffset() > peerOffset) {
-            return null;
+    /** Passes on the held chunks that arrived before the other direction had passed an offset. */
+    void release(long peerOffset, Consumer<Chunk> receiver) {
+        while (!held.isEmpty() && held.element().peerOffset() <= peerOffset) {
+            Chunk chunk = held.remove().chunk();
+            heldBytes -= chunk.weight();
+            receiver.accept(chunk);
         }
-        Chunk chunk = held.remove().chunk();
-        heldBytes -= chunk.weight();
-        return chunk;
+    }
+
+    void addGap(Chunk gap) {
+        gapTime = gapBytes == 0 ? gap.segment().time() : gapTime;
+        gapBytes += gap.missing();
+    }
+
+    void reportGap(ExchangeMatcher matcher, String sender) {
+        if (gapBytes > 0) {
+            String detail = gapBytes + (gapBytes == 1 ? " byte" : " bytes") + " from the " + sender
+                    + " missing from the capture";
+            matcher.report(Kind.GAP, gapTime, detail, gapBytes);
+            gapBytes = 0;
+        }
     }
 
     long heldBytes() {

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -272,6 +273,23 @@ class CaptureEventsTest {
         assertEquals(responded(1, 1), listing.lines());
         assertEquals(
                 List.of(flood + " connection attempts failed on ports without Kafka traffic."), listing.warnings());
+    }
+
+    @Test
+    void idleConnectionsAreEvictedAndReadAgainWhenTheyResume() {
+        TcpScript oldest = new TcpScript(1023, 9092, 1, 1).connect(0).heartbeats(1, 1);
+        for (int i = 0; i < ConnectionTable.MAX_CONNECTIONS; i++) {
+            oldest.packets.addAll(
+                    new TcpScript(10_000 + i, 9092, 1, 1).connect(3000).heartbeats(1, 1).packets);
+        }
+
+        Listing listing = Listing.of(oldest.heartbeats(2, 2));
+
+        assertEquals(Set.of("1 in 2 ms", "2 in 2 ms"), Set.copyOf(listing.lines()));
+        assertEquals(ConnectionTable.MAX_CONNECTIONS + 2, listing.events().size());
+        assertEquals(
+                List.of("12500 Kafka connections were evicted to limit memory, so responses may be missing."),
+                listing.warnings());
     }
 
     @Test

@@ -36,7 +36,7 @@ class CaptureReaderTest {
         return hex("00000018 000c 0000 " + number(correlationId) + " 0004 74657374 0001 67 00000001 0001 6d");
     }
 
-    private static byte[] answer(int correlationId) {
+    private static byte[] response(int correlationId) {
         return hex("00000006 " + number(correlationId) + " 0000");
     }
 
@@ -61,106 +61,107 @@ class CaptureReaderTest {
         return exchanges;
     }
 
-    private static void assertAnswered(int correlationId, Exchange exchange) {
+    private static void assertResponded(int correlationId, Exchange exchange) {
         assertEquals(new RequestId(12, 0, correlationId), exchange.id());
         assertEquals(ByteBuffer.wrap(request(correlationId)), exchange.frame());
-        assertEquals(Optional.of(ByteBuffer.wrap(answer(correlationId))), exchange.answer());
+        assertEquals(Optional.of(ByteBuffer.wrap(response(correlationId))), exchange.answer());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aConversationOnAnyLink(Link link) throws IOException {
-        List<Exchange> said = read(new Packets(link)
+    void anExchangeIsReadOnEveryLinkType(Link link) throws IOException {
+        List<Exchange> exchanges = read(new Packets(link)
                 .client(99, SYN)
                 .broker(-2, SYN | ACK)
                 .client(100, ACK)
                 .client(100, ACK, request(1))
-                .broker(-1, ACK, answer(1))
+                .broker(-1, ACK, response(1))
                 .client(128, FIN | ACK)
                 .broker(9, FIN | ACK)
                 .file());
 
-        assertEquals(1, said.size());
-        assertAnswered(1, said.get(0));
-        assertEquals("10.0.0.1:50000", said.get(0).client());
+        assertEquals(1, exchanges.size());
+        assertResponded(1, exchanges.get(0));
+        assertEquals("10.0.0.1:50000", exchanges.get(0).client());
         assertEquals(
-                Instant.ofEpochSecond(1_700_000_000, 3_000_000), said.get(0).time());
-        assertEquals(Optional.of(Duration.ofMillis(1)), said.get(0).latency());
+                Instant.ofEpochSecond(1_700_000_000, 3_000_000),
+                exchanges.get(0).time());
+        assertEquals(Optional.of(Duration.ofMillis(1)), exchanges.get(0).latency());
     }
 
     @Test
-    void segmentsThatComeTwiceTooEarlyAndInPieces() throws IOException {
+    void duplicatedReorderedAndSplitSegmentsAreReassembled() throws IOException {
         byte[] both = ByteBuffer.allocate(56).put(request(1)).put(request(2)).array();
-        List<Exchange> said = read(new Packets(Link.ETHERNET)
+        List<Exchange> exchanges = read(new Packets(Link.ETHERNET)
                 .client(99, SYN)
                 .client(100, ACK, Arrays.copyOf(both, 4))
                 .client(130, ACK, Arrays.copyOfRange(both, 30, 56))
                 .client(104, ACK, Arrays.copyOfRange(both, 4, 30))
                 .client(100, ACK, Arrays.copyOf(both, 20))
-                .broker(500, ACK, answer(1))
-                .broker(510, ACK, answer(2))
+                .broker(500, ACK, response(1))
+                .broker(510, ACK, response(2))
                 .file());
 
-        assertEquals(2, said.size());
-        assertAnswered(1, said.get(0));
-        assertAnswered(2, said.get(1));
+        assertEquals(2, exchanges.size());
+        assertResponded(1, exchanges.get(0));
+        assertResponded(2, exchanges.get(1));
         assertEquals(0, losses.missingBytes());
     }
 
     @Test
-    void theMiddleOfAConnection() throws IOException {
-        List<Exchange> said = read(new Packets(Link.RAW)
-                .broker(500, ACK, answer(1))
+    void aCaptureMayStartInMidConnection() throws IOException {
+        List<Exchange> exchanges = read(new Packets(Link.RAW)
+                .broker(500, ACK, response(1))
                 .client(100, ACK, hex("0102030405060708090a0b0c0d0e0f10"))
                 .client(116, ACK, request(2))
-                .broker(510, ACK, answer(2))
+                .broker(510, ACK, response(2))
                 .file());
 
-        assertEquals(1, said.size());
-        assertAnswered(2, said.get(0));
+        assertEquals(1, exchanges.size());
+        assertResponded(2, exchanges.get(0));
     }
 
     @Test
     void aLostPacketCostsItsExchangeAlone() throws IOException {
-        List<Exchange> said = read(new Packets(Link.RAW)
+        List<Exchange> exchanges = read(new Packets(Link.RAW)
                 .client(99, SYN)
                 .broker(499, SYN | ACK)
                 .client(100, ACK, request(1))
                 .client(128, ACK, request(2))
                 .client(156, ACK, request(3))
-                .broker(500, ACK, answer(1))
-                .broker(520, ACK, answer(3))
+                .broker(500, ACK, response(1))
+                .broker(520, ACK, response(3))
                 .client(184, ACK, request(4))
-                .broker(530, ACK, answer(4))
+                .broker(530, ACK, response(4))
                 .file());
 
-        assertEquals(4, said.size());
-        assertAnswered(1, said.get(0));
-        assertEquals(2, said.get(1).id().correlationId());
-        assertEquals(Optional.empty(), said.get(1).answer());
-        assertAnswered(3, said.get(2));
-        assertAnswered(4, said.get(3));
+        assertEquals(4, exchanges.size());
+        assertResponded(1, exchanges.get(0));
+        assertEquals(2, exchanges.get(1).id().correlationId());
+        assertEquals(Optional.empty(), exchanges.get(1).answer());
+        assertResponded(3, exchanges.get(2));
+        assertResponded(4, exchanges.get(3));
         assertEquals(10, losses.missingBytes());
     }
 
     @Test
-    void aCutPacketCostsItsExchangeAlone() throws IOException {
-        List<Exchange> said = read(new Packets(Link.RAW)
+    void aTruncatedPacketCostsItsExchangeAlone() throws IOException {
+        List<Exchange> exchanges = read(new Packets(Link.RAW)
                 .client(99, SYN)
                 .broker(499, SYN | ACK)
                 .client(100, ACK, request(1))
-                .cutBroker(500, 45, answer(1))
+                .cutBroker(500, 45, response(1))
                 .client(128, ACK, request(2))
-                .broker(510, ACK, answer(2))
+                .broker(510, ACK, response(2))
                 .file());
 
-        assertEquals(2, said.size());
-        assertEquals(Optional.empty(), said.get(0).answer());
-        assertAnswered(2, said.get(1));
+        assertEquals(2, exchanges.size());
+        assertEquals(Optional.empty(), exchanges.get(0).answer());
+        assertResponded(2, exchanges.get(1));
     }
 
     @Test
-    void encryptedAndOtherConnectionsAreNoConversations() throws IOException {
+    void tlsAndOtherProtocolsHaveNoExchanges() throws IOException {
         assertEquals(
                 List.of(),
                 read(new Packets(Link.RAW)
@@ -179,23 +180,23 @@ class CaptureReaderTest {
     }
 
     @Test
-    void aFileThatBreaksOffIsReadUpToThere() throws IOException {
+    void aTruncatedFileIsReadUpToItsLastCompletePacket() throws IOException {
         byte[] file = new Packets(Link.RAW)
                 .client(99, SYN)
                 .client(100, ACK, request(1))
-                .broker(500, ACK, answer(1))
+                .broker(500, ACK, response(1))
                 .file();
 
         for (int length = 24; length < file.length; length++) {
             assertTrue(read(Arrays.copyOf(file, length)).stream()
-                    .allMatch(said -> said.answer().isEmpty()));
+                    .allMatch(each -> each.answer().isEmpty()));
         }
         assertThrows(MalformedMessageException.class, () -> read(request(1)));
     }
 
     /** A section with a comment, an interface that counts nanoseconds, and a packet (draft-ietf-opsawg-pcapng). */
     @Test
-    void aFileOfWireshark() throws IOException {
+    void pcapngIsRead() throws IOException {
         byte[] packets = new Packets(Link.RAW).client(100, ACK, request(1)).file();
         byte[] packet = Arrays.copyOfRange(packets, 24 + 16, packets.length);
         int padded = (packet.length + 3) & ~3;
@@ -225,15 +226,16 @@ class CaptureReaderTest {
         file.put(packet).position(36 + 28 + 28 + padded);
         file.putInt(32 + padded);
 
-        List<Exchange> said = read(file.array());
+        List<Exchange> exchanges = read(file.array());
 
-        assertEquals(1, said.size());
+        assertEquals(1, exchanges.size());
         assertEquals(
-                Instant.ofEpochSecond(1_700_000_000, 123_456_789), said.get(0).time());
+                Instant.ofEpochSecond(1_700_000_000, 123_456_789),
+                exchanges.get(0).time());
     }
 
     @Test
-    void whatIsShorterThanAnyHeaderIsNoPacket() {
+    void bytesShorterThanAnIpHeaderAreNotAPacket() {
         for (int length = 0; length < 20; length++) {
             byte[] beginning = Arrays.copyOf(new byte[] {0x45}, length);
 

@@ -13,7 +13,7 @@ final class Packets {
     static final int FIN = 1;
     static final int ACK = 16;
 
-    /** What is before the packets of the Internet Protocol, by the type of link. */
+    /** The link-layer header of each link type. */
     enum Link {
         ETHERNET(1, "020000000001 020000000002 0800"),
         VLAN(1, "020000000001 020000000002 8100 0064 0800"),
@@ -39,7 +39,7 @@ final class Packets {
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
     private int micros;
 
-    /** Begins a file of libpcap. */
+    /** Starts a pcap file. */
     Packets(Link link) {
         this.link = link;
         ByteBuffer header = ByteBuffer.allocate(24).order(ByteOrder.LITTLE_ENDIAN);
@@ -52,17 +52,17 @@ final class Packets {
         file.writeBytes(header.array());
     }
 
-    /** What a client says, from port 50000 to port 9092. */
+    /** Adds a packet from port 50000 to port 9092. */
     Packets client(int sequence, int flags, byte... payload) {
         return add(ip(tcp(50000, 9092, sequence, flags, payload), 1, 2), Integer.MAX_VALUE);
     }
 
-    /** What its broker says. */
+    /** Adds a packet from the broker. */
     Packets broker(int sequence, int flags, byte... payload) {
         return add(ip(tcp(9092, 50000, sequence, flags, payload), 2, 1), Integer.MAX_VALUE);
     }
 
-    /** The same, of which the capture has only the first bytes. */
+    /** Adds a packet from the broker that a snap length truncates. */
     Packets cutBroker(int sequence, int snapLength, byte... payload) {
         return add(ip(tcp(9092, 50000, sequence, ACK, payload), 2, 1), snapLength);
     }
@@ -97,7 +97,7 @@ final class Packets {
     }
 
     private Packets add(byte[] ip, int snapLength) {
-        // Ethernet fills short frames.
+        // Ethernet pads short frames.
         int padding = link == Link.ETHERNET ? Math.max(0, 46 - ip.length) : 0;
         int length = link.header().length + ip.length + padding;
         int kept = Math.min(length, snapLength);
