@@ -1,4 +1,5 @@
 package dev.wirecord.explorer.command;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +29,8 @@ class ManualTest {
 
     private static final Path README = Path.of("..", "README.md");
     private static final Path PAGES = Path.of("..", "src", "site", "explorer.md");
-    private static final Path MANUAL = Path.of("..", "src", "site", "command.md");
+    private static final List<Path> MANUAL = Stream.of("command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
+            .map(page -> PAGES.resolveSibling(page + ".md")).toList();
     private static final Path STORAGE = Path.of("..", "src", "site", "storage.md");
     private static final String PROMPT = "$ ";
     private static final String COMMAND = PROMPT + "wirecord ";
@@ -67,7 +69,10 @@ class ManualTest {
 
     @Test
     void examplesPrintWhatStandsBelowThem() throws IOException {
-        List<String> lines = Files.readAllLines(MANUAL);
+        List<String> lines = new ArrayList<>();
+        for (Path page : MANUAL) {
+            lines.addAll(Files.readAllLines(page));
+        }
         List<String> run = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -91,7 +96,9 @@ class ManualTest {
     @Test
     void examplesHaveOptionsThatExist() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (Path page : List.of(README, PAGES, PAGES.resolveSibling("captures.md"), MANUAL, STORAGE)) {
+        List<Path> pages = new ArrayList<>(List.of(README, PAGES, PAGES.resolveSibling("captures.md"), STORAGE));
+        pages.addAll(MANUAL);
+        for (Path page : pages) {
             examples.addAll(Files.readAllLines(page).stream()
                     .filter(line -> line.startsWith(COMMAND))
                     .map(line -> line.replaceFirst(" [|>] .*", ""))

@@ -71,7 +71,7 @@ class ProxyCommandTest {
 
     @Test
     void itPrintsWhatTheManualShows() throws IOException {
-        List<String> shown = Files.readAllLines(Path.of("..", "src", "site", "command.md")).stream()
+        List<String> shown = Files.readAllLines(Path.of("..", "src", "site", "command-proxy.md")).stream()
                 .dropWhile(line -> !line.startsWith("$ wirecord proxy"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("```"))
