@@ -23,7 +23,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 <div class="summary">
 @for(var table : overview.tables())
 <details id="summary-${table.id()}" open>
-<summary>${table.title()}</summary>
+<summary>${table.title()}@if(table.rows().size() > 8) <small class="quiet">${overview.count(table.rows().size())} rows</small>@endif</summary>
 @if(!table.note().isEmpty())
 <p class="quiet">${table.note()}</p>
 @endif
@@ -32,7 +32,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 <thead><tr>@for(int column = 0; column < table.columns().size(); column++)<th scope="col" class="${table.numeric().contains(column) ? "number" : null}">${table.columns().get(column)}</th>@endfor</tr></thead>
 <tbody>
 @for(var cells : table.rows())
-<tr>@for(int column = 0; column < cells.size(); column++)<td class="${table.numeric().contains(column) ? "number" : null}">${cells.get(column)}</td>@endfor</tr>
+<tr>@for(int column = 0; column < cells.size(); column++)<td class="${table.numeric().contains(column) ? "number" : null}" data-label="${table.columns().get(column)}">${cells.get(column)}</td>@endfor</tr>
 @endfor
 </tbody>
 </table>

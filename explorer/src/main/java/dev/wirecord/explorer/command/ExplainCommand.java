@@ -246,8 +246,7 @@ public final class ExplainCommand implements Callable<Integer> {
         found.advice().forEach(advice -> out.println(Paint.text(output.ansi(), advice, Style.fg_yellow)));
         if (found.tree() != null) {
             for (Failure failure : found.tree().failures()) {
-                out.println(
-                        Paint.text(output.ansi(), "Invalid bytes: " + failure + ".", Style.bold, Style.fg_red));
+                out.println(Paint.text(output.ansi(), "Invalid bytes: " + failure + ".", Style.bold, Style.fg_red));
             }
             out.println();
             ByteGrid grid = messages.grid(found.tree());

@@ -35,7 +35,7 @@ public final class ExchangeInspector {
     private final ApiDecoders decoders;
     private final ClusterView cluster = new ClusterView();
     private final FetchSessions sessions = new FetchSessions();
-    private final LruMap<String, ClientSoftware> software = new LruMap<>(MAX_CONNECTIONS);
+    private final LruMap<ConnectionKey, ClientSoftware> software = new LruMap<>(MAX_CONNECTIONS);
 
     /** Creates an inspector for one capture, recording or live listing. */
     public ExchangeInspector(CodecRegistry registry) {
@@ -73,7 +73,7 @@ public final class ExchangeInspector {
         Inspection inspection =
                 new Inspection(exchange, decoder, decoder.redactor().request(exchange));
         inspection.run();
-        ClientSoftware library = software.get(exchange.client());
+        ClientSoftware library = software.get(ConnectionKey.of(exchange));
         return new ExchangeDetails(
                 exchange.time(),
                 exchange.client(),
@@ -162,7 +162,7 @@ public final class ExchangeInspector {
                 if ((apiKey == ApiKeys.FETCH || apiKey == ApiKeys.SHARE_FETCH) && !decoder.isOlder()) {
                     Object fetch =
                             decoder.frames().decodeRequest(request.slice()).body();
-                    sessions.apply(exchange.client(), fetch, names.rawTopics());
+                    sessions.apply(ConnectionKey.of(exchange), fetch, names.rawTopics());
                 }
             } catch (KafkaCodecException e) {
                 addPartial(decoder.explainRequest(request), request, names, Problem.MALFORMED_REQUEST);
@@ -218,7 +218,8 @@ public final class ExchangeInspector {
 
         private void readApiVersions(@Nullable ByteBuffer response) {
             software.put(
-                    exchange.client(), ClientSoftware.in(request, exchange.id().apiVersion()));
+                    ConnectionKey.of(exchange),
+                    ClientSoftware.in(request, exchange.id().apiVersion()));
             if (response != null
                     && response.remaining() >= API_VERSIONS_ERROR + Short.BYTES
                     && response.getShort(response.position() + API_VERSIONS_ERROR)

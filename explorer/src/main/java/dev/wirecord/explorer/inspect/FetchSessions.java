@@ -48,12 +48,12 @@ final class FetchSessions {
     }
 
     /** In the order of their last use. */
-    private final Map<String, Session> sessions = new LinkedHashMap<>();
+    private final Map<ConnectionKey, Session> sessions = new LinkedHashMap<>();
 
     private int weight;
 
     /** Applies a decoded request, and replaces {@code topics} with those that it fetches. */
-    void apply(String connection, Object request, Set<String> topics) {
+    void apply(ConnectionKey connection, Object request, Set<String> topics) {
         if (request instanceof FetchRequest fetch) {
             Session session = take(connection, fetch.sessionEpoch() > 0);
             for (var topic : fetch.topics()) {
@@ -78,13 +78,13 @@ final class FetchSessions {
         return name.isEmpty() ? Uuids.toBase64(id) : name;
     }
 
-    private Session take(String connection, boolean isIncremental) {
+    private Session take(ConnectionKey connection, boolean isIncremental) {
         Session session = sessions.remove(connection);
         weight -= session == null ? 0 : session.weight;
         return session != null && isIncremental ? session : new Session();
     }
 
-    private void finish(String connection, Session session, boolean staysOpen, Set<String> topics) {
+    private void finish(ConnectionKey connection, Session session, boolean staysOpen, Set<String> topics) {
         topics.clear();
         topics.addAll(session.partitions.keySet());
         if (staysOpen) {

@@ -31,7 +31,8 @@ public record TimelineOverview(
 
     /** Returns the time from the first request to the last. */
     public String duration() {
-        return Times.length(Duration.between(requireNonNull(totals.start()), requireNonNull(totals.end())));
+        Duration duration = Duration.between(requireNonNull(totals.start()), requireNonNull(totals.end()));
+        return Times.length(duration) + (duration.toMinutes() == 0 ? " s" : "");
     }
 
     /** Returns a number with thousands separators. */

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -290,6 +291,26 @@ class CaptureListingTest {
         assertEquals(capture.explain(), Run.of("explain", late, empty, early));
         assertEquals(capture.explain(), Run.of("explain", "-f", late, "-f", early));
         assertTrue(Run.of("explain", early, "pom.xml").expect(1).err().contains("pom.xml is not one"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {70, 100, 9_999})
+    void corruptAndTruncatedFramesAreAllListed(int snapLength) {
+        for (int i = 0; i < 100; i++) {
+            addTraffic();
+            capture.connect("old", 2)
+                    .request(1, 0, 2, produceV2(new SimpleRecord(1, new byte[9])))
+                    .response(2, PRODUCED_V2.formatted(0))
+                    .call(3, 4, 13, fetch(0, ORDERS), fetched(0, 1));
+        }
+        capture.corrupt(new Random(snapLength));
+        byte[] file = capture.bytes(snapLength, 0, 99);
+
+        Run listing = Run.withInput(file, "explain", "--json", "--trees").expect(0);
+        Run summary = Run.withInput(file, "explain", "--json", "--summary").expect(0);
+
+        assertEquals(700, listing.out().lines().count(), listing.err());
+        assertEquals(700, summary.json().get("requests").asInt());
     }
 
     private String frames() throws IOException {

@@ -1,5 +1,4 @@
 package dev.wirecord.explorer.command;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,10 @@ class ManualTest {
 
     private static final Path README = Path.of("..", "README.md");
     private static final Path PAGES = Path.of("..", "src", "site", "explorer.md");
-    private static final List<Path> MANUAL = Stream.of("command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
-            .map(page -> PAGES.resolveSibling(page + ".md")).toList();
+    private static final List<Path> MANUAL = Stream.of(
+                    "command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
+            .map(page -> PAGES.resolveSibling(page + ".md"))
+            .toList();
     private static final Path STORAGE = Path.of("..", "src", "site", "storage.md");
     private static final String PROMPT = "$ ";
     private static final String COMMAND = PROMPT + "wirecord ";

@@ -25,6 +25,8 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
@@ -84,9 +86,9 @@ class SummaryTest {
         JsonNode row = summary().at("/latencies/0");
 
         assertEquals(1_000, row.get("count").asInt());
-        assertEquals(latencies[499], row.get("p50Ms").asDouble(), latencies[499] / 100.0);
-        assertEquals(latencies[949], row.get("p95Ms").asDouble(), latencies[949] / 100.0);
-        assertEquals(latencies[989], row.get("p99Ms").asDouble(), latencies[989] / 100.0);
+        assertEquals((double) latencies[499], row.get("p50Ms").asDouble(), latencies[499] / 100.0);
+        assertEquals((double) latencies[949], row.get("p95Ms").asDouble(), latencies[949] / 100.0);
+        assertEquals((double) latencies[989], row.get("p99Ms").asDouble(), latencies[989] / 100.0);
         assertEquals(latencies[999], row.get("maxMs").asLong());
     }
 
@@ -109,6 +111,34 @@ class SummaryTest {
                         "THROTTLED 192.0.2.2:9092 1 7.0 250"),
                 rows(summary().get("latencies"), "category", "broker", "count", "maxMs", "maxThrottleMs"));
         assertEquals(1, summary("--broker", "192.0.2.3").get("latencies").size());
+    }
+
+    @Test
+    void aShareFetchWaitsUnlessThePreviousOneWasFull() {
+        TestCapture.Connection connection = capture.connect("app", 2);
+        int[] acquired = {10, 3, 1};
+        for (int i = 0; i < acquired.length; i++) {
+            ShareFetchResponseData.PartitionData partition = new ShareFetchResponseData.PartitionData()
+                    .setRecords(
+                            fetched(0, 1).responses().get(0).partitions().get(0).records())
+                    .setAcquiredRecords(
+                            List.of(new ShareFetchResponseData.AcquiredRecords().setLastOffset(acquired[i] - 1)));
+            ShareFetchResponseData response = new ShareFetchResponseData();
+            response.responses()
+                    .add(new ShareFetchResponseData.ShareFetchableTopicResponse()
+                            .setTopicId(ORDERS)
+                            .setPartitions(List.of(partition)));
+            ShareFetchRequestData request = new ShareFetchRequestData()
+                    .setShareSessionEpoch(i)
+                    .setMaxWaitMs(500)
+                    .setMinBytes(1)
+                    .setMaxRecords(10);
+            connection.call(i * 1_000L, i * 1_001L + 1, 1, request, response);
+        }
+
+        assertEquals(
+                List.of("NORMAL 2 2.0", "LONG_POLL 1 3.0"),
+                rows(summary().get("latencies"), "category", "count", "maxMs"));
     }
 
     /** A member of the classic group "g", whose client id and member id are the same. */

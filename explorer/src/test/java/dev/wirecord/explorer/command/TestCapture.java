@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.RequestHeaderData;
@@ -27,7 +28,7 @@ final class TestCapture {
     private static final int DATA = 24;
     private static final int RAW_IP = 101;
 
-    private record Packet(long millis, byte[] bytes) {}
+    private record Packet(long millis, ByteBuffer bytes) {}
 
     private final List<Packet> packets = new ArrayList<>();
     private int nextPort = 40_000;
@@ -120,9 +121,20 @@ final class TestCapture {
                     .putInt(sequence[1 - side])
                     .putInt(0x5000ffff | flags << 16)
                     .putInt(0);
-            packets.add(new Packet(millis, packet.put(payload).array()));
+            packets.add(new Packet(millis, packet.put(payload)));
             sequence[side] += payload.length + ((flags & SYN) == 0 ? 0 : 1);
             return this;
+        }
+    }
+
+    /** Changes one byte after the first 14 in about a third of the frames. */
+    void corrupt(Random random) {
+        int firstChanged = 40 + 14;
+        for (Packet packet : packets) {
+            ByteBuffer bytes = packet.bytes();
+            if (bytes.capacity() > firstChanged && random.nextInt(3) == 0) {
+                bytes.put(random.nextInt(firstChanged, bytes.capacity()), (byte) random.nextInt(-2, 130));
+            }
         }
     }
 
@@ -137,10 +149,14 @@ final class TestCapture {
         file.writeBytes(ints(0xa1b2c3d4, 0x00020004, 0, 0, snapLength, RAW_IP));
         for (Packet packet : packets) {
             if (packet.millis() >= from && packet.millis() < to) {
-                int kept = Math.min(snapLength, packet.bytes().length);
+                int kept = Math.min(snapLength, packet.bytes().capacity());
                 int seconds = (int) (1_700_000_000 + packet.millis() / 1_000);
-                file.writeBytes(ints(seconds, (int) (packet.millis() % 1_000 * 1_000), kept, packet.bytes().length));
-                file.write(packet.bytes(), 0, kept);
+                file.writeBytes(ints(
+                        seconds,
+                        (int) (packet.millis() % 1_000 * 1_000),
+                        kept,
+                        packet.bytes().capacity()));
+                file.write(packet.bytes().array(), 0, kept);
             }
         }
         return file.toByteArray();

@@ -78,7 +78,7 @@ public final class StorageOptions {
                         topics)
                 .explain(path);
         output.out().flush();
-        return report.isWrong() && !StandardOutput.isAbandoned() ? ExitCodes.WRONG : ExitCodes.SOUND;
+        return report.isWrong() ? ExitCodes.WRONG : ExitCodes.SOUND;
     }
 
     private static String tree(
