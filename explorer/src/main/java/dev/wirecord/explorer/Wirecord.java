@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 /** The {@code wirecord} command. */
 @Command(
         name = "wirecord",
-        description = "Shows what Kafka's messages are made of.",
+        description = "Decodes, encodes and inspects Kafka protocol messages and traffic.",
         mixinStandardHelpOptions = true,
         versionProvider = WirecordVersion.class,
         synopsisSubcommandLabel = "COMMAND",
@@ -98,7 +98,7 @@ public final class Wirecord {
             return ShortErrors.refuse(command, e.getMessage());
         } catch (OutOfMemoryError e) {
             return ShortErrors.refuse(
-                    command, "Java has too little memory for this; JDK_JAVA_OPTIONS=-Xmx8g gives it 8 GB");
+                    command, "out of memory; increase the heap, for example with JDK_JAVA_OPTIONS=-Xmx8g");
         }
     }
 

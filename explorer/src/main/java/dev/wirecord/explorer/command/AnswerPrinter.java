@@ -64,13 +64,13 @@ final class AnswerPrinter {
     int print(int apiKey, int version, Optional<ByteBuffer> answer) {
         PrintWriter err = command.getErr();
         if (answer.isEmpty()) {
-            err.println("The request was sent. Brokers do not answer when \"acks\" is 0; 1 or -1 asks for an answer.");
+            err.println("The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a" + " response.");
             return ExitCodes.SOUND;
         }
         MessageTree tree = explainer.response(answer.get(), apiKey, version);
         err.println(tree.title());
         List<Failure> failures = tree.failures();
-        failures.forEach(failure -> complain("wirecord: the answer is damaged: " + failure));
+        failures.forEach(failure -> complain("wirecord: the response is malformed: " + failure));
         if (!tree.isSound()) {
             return ExitCodes.WRONG;
         }

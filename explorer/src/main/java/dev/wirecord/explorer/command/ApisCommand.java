@@ -28,8 +28,7 @@ import picocli.CommandLine.Option;
         header = "Lists Kafka's APIs.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "With their keys, names and versions, the versions that are flexible (compact"
-                + " lengths and tag sections), and the listeners that serve them.",
+        description = "Shows each API's key, name, versions, flexible versions (compact lengths and tagged fields)" + " and listener types.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord apis",
@@ -86,7 +85,7 @@ public final class ApisCommand implements Callable<Integer> {
             names = "--kafka",
             paramLabel = "RELEASE",
             completionCandidates = Candidates.KafkaReleases.class,
-            description = "List what that release of Kafka speaks, such as 3.6.")
+            description = "List the APIs of this Kafka release, such as 3.6.")
     private String release;
 
     @Mixin

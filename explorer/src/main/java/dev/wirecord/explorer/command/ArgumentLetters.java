@@ -57,6 +57,6 @@ public final class ArgumentLetters {
     private static InputException refused(String argument, int at, String reason) {
         return new InputException("the text after " + argument.substring(Math.max(0, at - EXCERPT), at)
                 + " in an argument " + reason
-                + ". Set LC_ALL=C.UTF-8, or give the text in a file or on standard input, in UTF-8.");
+                + ". Set LC_ALL=C.UTF-8, or pass the text in a file or on standard input, in UTF-8.");
     }
 }

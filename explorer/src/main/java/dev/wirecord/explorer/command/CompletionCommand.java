@@ -13,9 +13,9 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord generate-completion}: what makes shells complete the command line. */
 @Command(
         name = "generate-completion",
-        header = "Prints a script that makes bash and zsh complete commands, options and names.",
+        header = "Prints a completion script for bash and zsh.",
         descriptionHeading = "%n",
-        description = "It has the names of all APIs, messages, errors and releases that the command knows now.",
+        description = "It completes commands, options, and the names of all APIs, messages, errors and releases" + " known when it is generated.",
         footerHeading = "%nExamples:%n",
         footer = "  source <(wirecord generate-completion)",
         mixinStandardHelpOptions = true,

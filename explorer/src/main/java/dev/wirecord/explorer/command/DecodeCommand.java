@@ -31,9 +31,7 @@ import picocli.CommandLine.Spec;
         header = "Decodes a message to JSON.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "The body becomes JSON in the form of kafka-clients' JSON converters. The name of the message is"
-                + " printed to standard error, and so is what JSON cannot represent, such as tagged fields that the schema"
-                + " does not know.",
+        description = "Writes the body in the format of kafka-clients' JSON converters. The message name and" + " anything that JSON cannot represent, such as unknown tagged fields, go to standard error.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord decode -f request.bin",
@@ -62,7 +60,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
     @Option(
             names = "--records-size",
-            description = "Write the size of record batches and not their bytes, as brokers log requests.")
+            description = "Write the size of record batches instead of their bytes, as in a broker's request log.")
     private boolean recordsSize;
 
     @Mixin

@@ -28,8 +28,7 @@ import picocli.CommandLine.Spec;
         header = "Encodes JSON to the bytes of a message.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "The JSON has the form of kafka-clients' JSON converters. The bytes are printed in hex, the body"
-                + " alone unless --frame is given.",
+        description = "The JSON has the format of kafka-clients' JSON converters. The body is printed in hex;" + " --frame adds the size prefix and header.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord encode FindCoordinator --version 0 '{\"key\": \"group\"}'",
@@ -54,7 +53,7 @@ public final class EncodeCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "JSON",
-            description = "The message. Without it and without -f, or for -, standard input is read.")
+            description = "The message as JSON. Default, or for -: standard input.")
     private String text;
 
     @Option(

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code wirecord error}: what an error means. */
 @Command(
         name = "error",
-        header = "Says what an error code means.",
+        header = "Explains an error code.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = "Without an argument it lists all errors.",
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  wirecord error --json | jq -r '.[] | select(.retriable) | .name'"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {ExitCodes.SOUND_HELP, ExitCodes.UNWRITTEN_HELP, "2:An option or an error does not exist."})
+        exitCodeList = {ExitCodes.SOUND_HELP, ExitCodes.UNWRITTEN_HELP, "2:Unknown option or error."})
 public final class ErrorCommand implements Callable<Integer> {
 
     @Mixin
@@ -51,7 +51,7 @@ public final class ErrorCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "CODE|NAME",
             completionCandidates = Candidates.Errors.class,
-            description = "Errors by their codes, their names, or the exceptions of Kafka's Java clients.")
+            description = "Error codes, error names, or exceptions of Kafka's Java clients.")
     private List<String> errors = List.of();
 
     @Override

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description =
-                "All words have to be in a name, in any case. Proposals (KIPs) are found by their numbers, and by the"
-                        + " words of the schemas that mention them.",
+                "A name must contain all words, ignoring case. KIPs are found by number, and by the words of" + " the schemas that mention them.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord find topic id               # which messages have one",
@@ -35,9 +34,9 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:Something was found.",
-            "1:Nothing was found, or the output cannot be written.",
-            "2:An option does not exist."
+            "0:At least one match.",
+            "1:No match, or the output cannot be written.",
+            "2:Unknown option."
         })
 public final class FindCommand implements Callable<Integer> {
 
@@ -57,7 +56,7 @@ public final class FindCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(arity = "1..*", paramLabel = "WORD", description = "What to look for.")
+    @Parameters(arity = "1..*", paramLabel = "WORD", description = "The search terms.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private List<String> words;
 
@@ -66,7 +65,7 @@ public final class FindCommand implements Callable<Integer> {
         String text = String.join(" ", words);
         List<Line> lines = lines(new Finder(CodecRegistry.load()).find(text));
         if (lines.isEmpty()) {
-            throw new InputException("nothing has \"" + text + "\" in its name");
+            throw new InputException("no name contains \"" + text + "\"");
         }
         if (output.isJson()) {
             ArrayNode json = JsonNodeFactory.instance.arrayNode();

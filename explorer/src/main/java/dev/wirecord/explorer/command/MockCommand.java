@@ -31,13 +31,12 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord mock}: a Kafka in memory, for clients in any language. */
 @Command(
         name = "mock",
-        header = "Runs a Kafka in memory, for tests of clients in any language.",
+        header = "Runs an in-memory Kafka cluster for testing clients in any language.",
         descriptionHeading = "%n",
         description = {
-            "It starts in an instant. Clients create topics by using them, as with Kafka.",
+            "Use the address that it prints as bootstrap.servers. Topics are created automatically, as in" + " Kafka.",
             "",
-            "It is for tests: nothing is kept when it ends. Ctrl-C ends it. With --json, the first line of output is"
-                    + " an object whose bootstrapServers member is the address for clients."
+            "Nothing is persisted. Press Ctrl-C to stop it. With --json, the first line of output is an" + " object with the address in bootstrapServers."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -46,10 +45,10 @@ import picocli.CommandLine.Spec;
             "  wirecord mock --port 0 --json --log-requests",
             "  wirecord mock --release 3.6 --config message.max.bytes=100000",
             "  wirecord mock --bind 0.0.0.0 --advertised-host kafka",
-            "  wirecord mock --load said.wirecord"
+            "  wirecord mock --load traffic.wirecord"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"1:A port is taken, or a file cannot be read.", ExitCodes.USAGE_HELP})
+        exitCodeList = {"1:A port is in use, or a file cannot be read.", ExitCodes.USAGE_HELP})
 public final class MockCommand implements Callable<Integer> {
 
     @Spec
@@ -71,7 +70,7 @@ public final class MockCommand implements Callable<Integer> {
     @Option(
             names = "--load",
             paramLabel = "FILE",
-            description = "Put the records of a recording by \"wirecord proxy\", or of a capture, into its topics.")
+            description = "Load the records of a capture, or of a recording by \"wirecord proxy\", into topics.")
     private @Nullable Path recording;
 
     @Option(names = "--log-requests", description = "Print a line for each request, as \"wirecord proxy\" does.")
@@ -86,7 +85,7 @@ public final class MockCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!logsRequests && shown.isGiven()) {
-            throw refuse("--only and --trees need --log-requests");
+            throw refuse("--only and --trees require --log-requests");
         }
         Consumer<Exchange> printer = logsRequests ? printer() : exchange -> {};
         PrintWriter out = spec.commandLine().getOut();
@@ -144,7 +143,7 @@ public final class MockCommand implements Callable<Integer> {
             int partitions = colon < 0 ? options.defaultPartitions() : Integer.parseInt(topic.substring(colon + 1));
             kafka.create(colon < 0 ? topic : topic.substring(0, colon), partitions);
         } catch (NumberFormatException e) {
-            throw refuse("--topic is NAME or NAME:PARTITIONS, not " + topic);
+            throw refuse("--topic must be NAME or NAME:PARTITIONS, but was " + topic);
         } catch (IllegalArgumentException e) {
             throw refuse("--topic " + topic + ": " + e.getMessage());
         }

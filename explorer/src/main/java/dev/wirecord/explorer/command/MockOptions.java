@@ -19,8 +19,7 @@ final class MockOptions {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "9092",
-            description = "The port of the first broker; others have the next ones. 0 for any that are free. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "The port of the first broker; the others use the next ports. 0 selects free ports. Default:" + " ${DEFAULT-VALUE}.")
     int port;
 
     @Option(
@@ -33,7 +32,7 @@ final class MockOptions {
             names = "--advertised-host",
             paramLabel = "HOST",
             description =
-                    "The host that clients are told. Default: the bind address, or the loopback address for 0.0.0.0.")
+                    "The advertised host. Default: the bind address, or the loopback address for 0.0.0.0.")
     @Nullable String advertisedHost;
 
     @Option(
@@ -46,7 +45,7 @@ final class MockOptions {
     @Option(names = "--partitions", paramLabel = "N", description = "The default number of partitions. Default: 1.")
     @Nullable Integer partitions;
 
-    @Option(names = "--no-auto-create", description = "Do not create topics when clients use them.")
+    @Option(names = "--no-auto-create", description = "Disable automatic topic creation.")
     boolean noAutoCreate;
 
     @Option(
@@ -75,7 +74,7 @@ final class MockOptions {
     @Option(
             names = "--keystore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password; otherwise it is in " + KEYSTORE_VARIABLE + ".")
+            description = "The file with its password. Default: the environment variable " + KEYSTORE_VARIABLE + ".")
     @Nullable Path keystorePassword;
 
     @Option(
@@ -87,7 +86,7 @@ final class MockOptions {
     @Option(
             names = "--truststore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password; otherwise it is in " + TRUSTSTORE_VARIABLE + ".")
+            description = "The file with its password. Default: the environment variable " + TRUSTSTORE_VARIABLE + ".")
     @Nullable Path truststorePassword;
 
     @Option(

@@ -56,8 +56,8 @@ final class MockSetup {
     }
 
     private void listener() {
-        require(flags.port >= 0 && flags.port <= MAX_PORT, "--port is 0 to 65535, not " + flags.port);
-        require(flags.brokers >= 1, "--brokers is 1 or more, not " + flags.brokers);
+        require(flags.port >= 0 && flags.port <= MAX_PORT, "--port must be between 0 and 65535, but was " + flags.port);
+        require(flags.brokers >= 1, "--brokers must be at least 1, but was " + flags.brokers);
         require(
                 flags.port == 0 || flags.brokers <= MAX_PORT + 1 - flags.port,
                 "--port " + flags.port + " leaves no ports for " + flags.brokers + " brokers");
@@ -100,11 +100,11 @@ final class MockSetup {
     }
 
     private void tls() throws IOException {
-        require(flags.keystore != null || flags.truststore == null, "--truststore needs --keystore");
-        require(flags.keystore != null || flags.keystorePassword == null, "--keystore-password-file needs --keystore");
+        require(flags.keystore != null || flags.truststore == null, "--truststore requires --keystore");
+        require(flags.keystore != null || flags.keystorePassword == null, "--keystore-password-file requires --keystore");
         require(
                 flags.truststore != null || flags.truststorePassword == null,
-                "--truststore-password-file needs --truststore");
+                "--truststore-password-file requires --truststore");
         KeyFile own = TlsOptions.file(flags.keystore, flags.keystorePassword, MockOptions.KEYSTORE_VARIABLE);
         KeyFile trusted = TlsOptions.file(flags.truststore, flags.truststorePassword, MockOptions.TRUSTSTORE_VARIABLE);
         if (own != null) {
@@ -117,7 +117,7 @@ final class MockSetup {
 
     private void sasl() throws IOException {
         if (flags.users == null) {
-            require(flags.mechanisms.isEmpty(), "--sasl-mechanisms needs --sasl-users");
+            require(flags.mechanisms.isEmpty(), "--sasl-mechanisms requires --sasl-users");
             return;
         }
         SaslUsers users = readUsers(flags.users);

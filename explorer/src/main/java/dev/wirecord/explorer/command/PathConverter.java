@@ -16,7 +16,7 @@ public final class PathConverter implements ITypeConverter<Path> {
         try {
             return text.startsWith(HOME) ? withHome(Path.of(text)) : Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException("no file can be named " + text + ": " + e.getReason());
+            throw new TypeConversionException("invalid file name " + text + ": " + e.getReason());
         }
     }
 
@@ -27,7 +27,7 @@ public final class PathConverter implements ITypeConverter<Path> {
             return path.getNameCount() == 1 ? Path.of(home) : Path.of(home).resolve(first.relativize(path));
         }
         if (path.getNameCount() > 1 && !Files.exists(first)) {
-            throw new TypeConversionException("where " + first + " is, only a shell knows: write the whole path");
+            throw new TypeConversionException(first + " is expanded only by a shell; use the full path");
         }
         return path;
     }

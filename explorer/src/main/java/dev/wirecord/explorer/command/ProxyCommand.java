@@ -29,15 +29,13 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord proxy}: what clients and brokers say to each other. */
 @Command(
         name = "proxy",
-        header = "Shows what clients and brokers say to each other.",
+        header = "Shows and records the traffic between clients and brokers.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = {
-            "Stands between clients and a cluster, and prints a line for each request and its answer: time, client,"
-                    + " API, sizes, duration and errors. Let the client start at the address that it names.",
+            "Runs a proxy in front of a cluster, and prints a line for each request and its response:" + " time, client, broker, API, sizes, latency, topics, groups and errors. Use the address that" + " it prints as the clients' bootstrap.servers.",
             "",
-            "It listens on the loopback address alone. Passwords and tokens are not shown, except inside record keys"
-                    + " and values. Ctrl-C ends it."
+            "It listens only on the loopback address, and SASL passes through. Passwords and tokens are" + " redacted, except inside record keys and values. Press Ctrl-C to stop it."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -45,10 +43,10 @@ import picocli.CommandLine.Spec;
             "  wirecord proxy localhost:9092 --only Produce,Fetch --trees",
             "  wirecord proxy localhost:9092 -cp shop.jar --value orders=Order",
             "  wirecord proxy localhost:9092 --json | jq 'select(.errors != [])'",
-            "  wirecord proxy localhost:9092 --record said.wirecord"
+            "  wirecord proxy localhost:9092 --record traffic.wirecord"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"1:The port is taken, or a file or the output cannot be written.", ExitCodes.USAGE_HELP})
+        exitCodeList = {"1:The port is in use, or a file or the output cannot be written.", ExitCodes.USAGE_HELP})
 public final class ProxyCommand implements Callable<Integer> {
 
     @Spec
@@ -61,7 +59,7 @@ public final class ProxyCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "HOST:PORT",
-            description = "A broker of the cluster; more with commas between them.")
+            description = "The cluster's bootstrap servers, separated by commas.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String brokers;
 
@@ -69,14 +67,13 @@ public final class ProxyCommand implements Callable<Integer> {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "19092",
-            description = "The port where clients start; brokers get the next ones. 0 for any that are free. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "The bootstrap port; brokers use the next ports. 0 selects free ports. Default:" + " ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(
             names = "--record",
             paramLabel = "FILE",
-            description = "Also write all of it to a file, for \"wirecord explain -f FILE\".")
+            description = "Also write all traffic to a recording, for \"wirecord explain -f FILE\".")
     private @Nullable Path recording;
 
     @Mixin
@@ -100,7 +97,7 @@ public final class ProxyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > 0xffff) {
-            throw new ParameterException(spec.commandLine(), "--port is 0 to 65535, not " + port);
+            throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
         CodecRegistry registry = CodecRegistry.load();
         TopicMessages topics = decoding.resolve(registry);

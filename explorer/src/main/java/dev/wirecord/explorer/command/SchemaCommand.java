@@ -20,10 +20,10 @@ import picocli.CommandLine.Mixin;
 /** {@code wirecord schema}: a message's schema as Kafka writes it. */
 @Command(
         name = "schema",
-        header = "Prints a message's schema as Kafka writes it.",
+        header = "Prints a message's schema.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "That is JSON with comments, as in Kafka's message files.",
+        description = "The format is that of Kafka's message files: JSON with comments.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord schema Heartbeat              # request and response",

@@ -44,12 +44,11 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord send}: asks a broker, and shows what it says. */
 @Command(
         name = "send",
-        header = "Sends a request to a broker, and shows the answer.",
+        header = "Sends a request to a broker and shows the response.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description =
-                "Fields that the JSON leaves out hold their defaults. The name of the answer and what its error codes"
-                        + " mean are printed to standard error.",
+                "Fields that the JSON omits have their defaults. The name of the response and the" + " descriptions of its error codes go to standard error.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord send localhost:9092 Metadata",
@@ -65,9 +64,9 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The broker reports no error.",
-            "1:It reports one, cannot be reached or does not answer, or the input is wrong.",
-            "2:An option, a name or a version does not exist, here or at the broker."
+            "0:The response has no error.",
+            "1:The response has an error, the broker is unreachable or does not respond, or the input is" + " invalid.",
+            "2:Unknown option, name or version, or the broker does not support it."
         })
 public final class SendCommand implements Callable<Integer> {
 
@@ -86,7 +85,7 @@ public final class SendCommand implements Callable<Integer> {
             index = "1",
             paramLabel = "NAME|KEY",
             completionCandidates = Candidates.Apis.class,
-            description = "An API by name or key, in any case.")
+            description = "An API name, ignoring case, or key.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String api;
 
@@ -94,7 +93,7 @@ public final class SendCommand implements Callable<Integer> {
             index = "2",
             arity = "0..1",
             paramLabel = "JSON",
-            description = "The request, in the form that \"wirecord encode\" takes; - for standard input.")
+            description = "The request, in the format that \"wirecord encode\" takes; - for standard input.")
     private @Nullable String text;
 
     @Option(
@@ -107,14 +106,14 @@ public final class SendCommand implements Callable<Integer> {
             names = {"-v", "--version"},
             paramLabel = "N",
             completionCandidates = Candidates.Versions.class,
-            description = "The version; by default the highest that the broker has, too, and that carries the request.")
+            description = "The API version. Default: the highest that the broker supports and that can represent the" + " request.")
     private @Nullable String version;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "30",
-            description = "How long to wait for the connection, and then for the answer; ${DEFAULT-VALUE} by default.")
+            description = "The connect timeout and the request timeout. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private BigDecimal timeout;
 
@@ -178,7 +177,7 @@ public final class SendCommand implements Callable<Integer> {
             if (System.in.available() > 0) {
                 spec.commandLine()
                         .getErr()
-                        .println("Standard input is not sent. Put - behind the API to send its JSON.");
+                        .println("Standard input is not sent. Add - after the API to send its JSON.");
             }
             return defaults;
         }
@@ -210,7 +209,7 @@ public final class SendCommand implements Callable<Integer> {
                 .longValue();
         if (millis <= 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--timeout is a number of seconds, 0.001 or more, not " + timeout);
+                    spec.commandLine(), "--timeout must be at least 0.001 seconds, but was " + timeout);
         }
         return Duration.ofMillis(millis);
     }

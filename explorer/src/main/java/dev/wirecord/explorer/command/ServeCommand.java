@@ -16,13 +16,12 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord serve}: the pages on this machine, and one that explains what is pasted into it. */
 @Command(
         name = "serve",
-        header = "Serves the pages, and explains what is pasted.",
+        header = "Serves the web pages on localhost.",
         descriptionHeading = "%n",
         description = {
-            "Serves the pages of \"wirecord site\" on this machine. Here the one that explains bytes also takes"
-                    + " packets, lines of logs and JSON.",
+            "Serves the pages of \"wirecord site\". Its page for explaining bytes also accepts packets," + " log lines and JSON.",
             "",
-            "It listens on the loopback address alone and keeps nothing. Ctrl-C ends it."
+            "It listens only on the loopback address and stores nothing. Press Ctrl-C to stop it."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  wirecord serve", "  wirecord serve --port 9000"},
@@ -33,7 +32,7 @@ public final class ServeCommand implements Callable<Integer> {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "8080",
-            description = "The port; 0 for any that is free. Default: ${DEFAULT-VALUE}.")
+            description = "The port; 0 selects a free one. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Spec
@@ -42,7 +41,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (port < 0 || port > 0xffff) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "--port is 0 to 65535, not " + port);
+            throw new CommandLine.ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
         try (PageServer server = PageServer.start(CodecRegistry.load(), port)) {
             PrintWriter out = spec.commandLine().getOut();

@@ -53,7 +53,7 @@ public final class ShortErrors implements IExecutionExceptionHandler, IParameter
             }
             boolean isError = ErrorNames.find(first).isPresent();
             return "no command is named " + first
-                    + (isError ? "; \"wirecord error " + first + "\" says what the error means" : "");
+                    + (isError ? "; \"wirecord error " + first + "\" explains the error" : "");
         }
         return error.getMessage();
     }
@@ -110,7 +110,7 @@ public final class ShortErrors implements IExecutionExceptionHandler, IParameter
         }
         return error instanceof FileSystemException || error instanceof JacksonException
                 ? error.getMessage()
-                : "the input or output failed: " + error.getMessage();
+                : "I/O error: " + error.getMessage();
     }
 
     private static void print(CommandLine command, String message) {

@@ -24,10 +24,9 @@ import picocli.CommandLine.Spec;
         header = "Writes web pages of all messages.",
         descriptionHeading = "%n",
         description = {
-            "Writes web pages that show every version of every message, byte by byte, and one that explains bytes"
-                    + " of your own.",
+            "Writes web pages that show every version of every message, byte by byte, and one that" + " explains the bytes that you paste.",
             "",
-            "The pages are self-contained: open index.html in a browser, or put the folder on a server."
+            "The pages are self-contained: open index.html in a browser, or copy the directory to a web" + " server."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  wirecord site -o pages", "  wirecord site -cp shop.jar --custom-only -o pages"},
@@ -38,7 +37,7 @@ public final class SiteCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "DIR",
             required = true,
-            description = "The folder to write into. It is created if it does not exist.")
+            description = "The output directory. It is created if it does not exist.")
     private Path folder;
 
     @Option(
@@ -53,7 +52,7 @@ public final class SiteCommand implements Callable<Integer> {
     public Integer call() {
         if (InputFile.isStandard(folder)) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(), "the pages are many files, so --output has to name a folder, and not -");
+                    spec.commandLine(), "--output must be a directory, but was -");
         }
         PrintWriter out = spec.commandLine().getOut();
         Site site = customOnly ? customSite() : new Site(CodecRegistry.load(), false);

@@ -26,8 +26,7 @@ import picocli.CommandLine.Mixin;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description =
-                "It is the smallest message in which every field can be seen, as bytes and tree: numbers are zero,"
-                        + " strings are empty, every array has one element, and tagged fields are left out.",
+                "Shows the smallest message that has every field, as bytes and as a tree: numbers are zero," + " strings are empty, every array has one element, and tagged fields are omitted.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord smallest AddOffsetsToTxn",

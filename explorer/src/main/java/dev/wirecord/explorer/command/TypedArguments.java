@@ -32,7 +32,7 @@ final class TypedArguments {
         }
         String name = option.group(2);
         return Optional.of(String.format(
-                "%s begins with U+%04X, a dash that word processors make: type %s%s",
+                "%s begins with U+%04X, a typographic dash; use %s%s",
                 argument, (int) option.group(1).charAt(0), name.length() == 1 ? "-" : "--", name));
     }
 
@@ -42,7 +42,7 @@ final class TypedArguments {
         try {
             return !name.isEmpty() && Files.isRegularFile(Path.of(name))
                     ? Optional.of(
-                            argument + " stands for the arguments in a file: to read what is in it, type -f " + name)
+                            argument + " reads arguments from a file; to read its content as input, use -f " + name)
                     : Optional.empty();
         } catch (InvalidPathException e) {
             return Optional.empty();

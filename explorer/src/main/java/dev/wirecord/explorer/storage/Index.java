@@ -32,7 +32,7 @@ abstract class Index<E extends IndexEntry> implements Closeable {
             case OFFSET_INDEX -> new OffsetIndex(offsets(file), faults);
             case TIME_INDEX -> new TimeIndex(times(file), faults);
             case TRANSACTION_INDEX -> new TransactionIndex(aborts(file), faults);
-            default -> throw new IllegalArgumentException(kind + " is no index");
+            default -> throw new IllegalArgumentException(kind + " is not an index");
         };
     }
 
@@ -42,7 +42,7 @@ abstract class Index<E extends IndexEntry> implements Closeable {
             case OFFSET_INDEX -> offsets(file);
             case TIME_INDEX -> times(file);
             case TRANSACTION_INDEX -> aborts(file);
-            default -> throw new IllegalArgumentException(kind + " is no index");
+            default -> throw new IllegalArgumentException(kind + " is not an index");
         };
     }
 
@@ -79,7 +79,7 @@ abstract class Index<E extends IndexEntry> implements Closeable {
     }
 
     private void isBehind(E entry) {
-        fault(entry, "the segment ends before");
+        fault(entry, "it is beyond the end of the segment");
     }
 
     /** Says what is wrong with an entry. */
@@ -138,7 +138,7 @@ abstract class Index<E extends IndexEntry> implements Closeable {
         @Override
         void check(IndexEntry.OfOffset entry, RecordBatch batch) {
             if (entry.position() < batch.position()) {
-                fault(entry, "no batch begins there");
+                fault(entry, "no batch starts at this position");
             } else if (entry.offset() < batch.lastOffset()) {
                 fault(entry, "the batch there ends with offset " + batch.lastOffset());
             } else if (entry.offset() > batch.lastOffset()) {
@@ -169,7 +169,7 @@ abstract class Index<E extends IndexEntry> implements Closeable {
         @Override
         void check(IndexEntry.OfTime entry, RecordBatch batch) {
             if (entry.timestamp() != largest) {
-                fault(entry, "the latest time up to there is " + RecordLines.time(largest));
+                fault(entry, "the largest timestamp up to this offset is " + RecordLines.time(largest));
             }
         }
     }

@@ -33,7 +33,7 @@ final class IndexListing {
             }
             ends.end();
             if (entries.partialBytes() > 0) {
-                report.fault("The last " + entries.partialBytes() + " bytes are too few for an entry.");
+                report.fault("The last " + entries.partialBytes() + " bytes are a truncated entry.");
             }
         }
         report.say(count == 0 ? "It has no entries." : count == 1 ? "1 entry." : count + " entries.");

@@ -74,7 +74,7 @@ final class IndexesBeside implements Closeable {
             index.end();
         }
         if (faults > MOST_FAULTS) {
-            report.fault((faults - MOST_FAULTS) + " more entries of indexes do not fit.");
+            report.fault((faults - MOST_FAULTS) + " more index entries do not match the segment.");
         } else if (faults == 0 && !names.isEmpty()) {
             report.say(
                     String.join(", ", names) + (names.size() == 1 ? " agrees" : " agree") + " with " + segment + ".");

@@ -20,18 +20,18 @@ final class ProducerSnapshot {
     static void list(Path file, Selection selection, Report report) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         if (bytes.remaining() < HEADER) {
-            report.fault("It has " + bytes.remaining() + " bytes, which are too few.");
+            report.fault("It has " + bytes.remaining() + " bytes, and is truncated.");
             return;
         }
         int version = bytes.getShort();
         if (version != VERSION) {
-            report.fault("It has version " + version + ", where " + VERSION + " is known.");
+            report.fault("The snapshot version must be " + VERSION + ", but was " + version + ".");
             return;
         }
         CRC32C checksum = new CRC32C();
         checksum.update(bytes.array(), BEHIND_CHECKSUM, bytes.limit() - BEHIND_CHECKSUM);
         if ((int) checksum.getValue() != bytes.getInt()) {
-            report.fault("The bytes do not have the checksum that it says.");
+            report.fault("Checksum mismatch: the snapshot is corrupt.");
         }
         int count = bytes.getInt();
         Ends<Producer> ends = new Ends<>(
@@ -43,7 +43,7 @@ final class ProducerSnapshot {
         }
         ends.end();
         if (count < 0 || HEADER + (long) count * ENTRY != bytes.limit()) {
-            report.fault("It says that it has " + count + " producers, and has bytes for "
+            report.fault("It declares " + count + " producers, but has bytes for "
                     + (bytes.limit() - HEADER) / ENTRY + ".");
         }
         report.say(count == 1 ? "1 producer." : count + " producers.");
@@ -78,7 +78,7 @@ final class ProducerSnapshot {
         }
 
         String text() {
-            return "producer " + id + " epoch " + epoch + ", last heard of "
+            return "producer " + id + " epoch " + epoch + ", last timestamp "
                     + RecordLines.time(timestamp).strip()
                     + (lastSequence < 0 ? "" : ", sequence " + lastSequence + " at offset " + lastOffset)
                     + (transactionStart < 0 ? "" : ", in a transaction since offset " + transactionStart);

@@ -47,7 +47,7 @@ final class SegmentFile implements Closeable {
             if (isEnd || !isResumed(isBroken)) {
                 if (segment.unusedBytes() > 0) {
                     report.say(
-                            "Behind the last batch are " + segment.unusedBytes() + " zeros, which are room for more.");
+                            "The last batch is followed by " + segment.unusedBytes() + " preallocated zero bytes.");
                 }
                 return Optional.empty();
             }
@@ -62,7 +62,7 @@ final class SegmentFile implements Closeable {
             if (next.getAsInt() > end) {
                 damaged = true;
                 report.fault("The " + (next.getAsInt() - end) + " bytes from byte " + end
-                        + " on are no batch. The next one begins at byte " + next.getAsInt() + ".");
+                        + " on are not a valid batch. The next one starts at byte " + next.getAsInt() + ".");
             }
             segment.moveTo(next.getAsInt());
         } else if (isBroken) {
@@ -70,8 +70,7 @@ final class SegmentFile implements Closeable {
             report.fault("No batch follows in the " + (Files.size(file) - end) + " bytes from byte " + end + " on.");
         } else {
             report.say(
-                    "The last " + segment.partialBytes() + " bytes are the beginning of a batch: the broker is writing"
-                            + " it, or has crashed then. It cuts them off when it starts again.");
+                    "The last " + segment.partialBytes() + " bytes are a partial batch: the broker is still writing it, or crashed. Log recovery" + " truncates them.");
         }
         return next.isPresent();
     }

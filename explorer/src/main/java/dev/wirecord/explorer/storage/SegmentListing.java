@@ -96,7 +96,7 @@ final class SegmentListing {
         }
         if (batch.lastOffset() <= before) {
             report.fault("The batch at byte " + batch.position() + " ends with offset " + batch.lastOffset()
-                    + ", which should be higher than " + before + ".");
+                    + ", but offsets must increase beyond " + before + ".");
         }
         if (selection.trees()) {
             listTree(batch);

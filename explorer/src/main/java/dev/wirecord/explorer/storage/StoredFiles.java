@@ -21,9 +21,6 @@ public final class StoredFiles {
 
     private static final int MAX_DEPTH = 16;
 
-    /** Files that every log directory has, and that hold no data. */
-    private static final Set<String> MARKERS = Set.of(".lock", ".kafka_cleanshutdown");
-
     private final CodecRegistry registry;
     private final Explainer explainer;
     private final Selection selection;
@@ -65,7 +62,7 @@ public final class StoredFiles {
         Walk walk = new Walk();
         walk.directory(path, "", 0);
         if (walk.explained == 0 && report.isRead()) {
-            throw new InputException(path + " has no files of a broker: segments, indexes or checkpoints");
+            throw new InputException(path + " contains no log segments, indexes or checkpoints");
         }
         if (walk.skipped > 0) {
             report.warn("Skipped "
@@ -118,7 +115,7 @@ public final class StoredFiles {
             try {
                 if (explain(file, name, true)) {
                     explained++;
-                } else if (!MARKERS.contains(String.valueOf(file.getFileName())) && skipped++ == 0) {
+                } else if (skipped++ == 0) {
                     firstSkipped = name;
                 }
             } catch (NoSuchFileException e) {
@@ -173,8 +170,8 @@ public final class StoredFiles {
             case PRODUCER_SNAPSHOT -> {
                 report.begin(
                         name,
-                        "says what the broker knew of producers before offset " + FileKind.baseOffset(file)
-                                + ", so that it takes no batch twice.");
+                        "is a snapshot of the producer state before offset " + FileKind.baseOffset(file)
+                                + ", for idempotent producers and transactions.");
                 ProducerSnapshot.list(file, selection, report);
             }
             case TEXT -> {
@@ -188,9 +185,9 @@ public final class StoredFiles {
 
     private static String sentence(FileKind index) {
         return switch (index) {
-            case OFFSET_INDEX -> "says where batches begin, by their last offsets.";
-            case TIME_INDEX -> "has the latest time up to an offset.";
-            default -> "says which transactions were aborted.";
+            case OFFSET_INDEX -> "is an offset index: it maps a batch's last offset to its position.";
+            case TIME_INDEX -> "is a time index: it has the largest timestamp up to an offset.";
+            default -> "is a transaction index: it lists the aborted transactions.";
         };
     }
 

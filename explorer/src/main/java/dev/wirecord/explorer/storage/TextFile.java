@@ -22,10 +22,10 @@ import java.util.TreeMap;
 
 /** The files that brokers write as text, by their names. */
 enum TextFile {
-    LEADER_EPOCHS("leader-epoch-checkpoint", "says with which offset the epoch of each leader began.", "epoch offset"),
+    LEADER_EPOCHS("leader-epoch-checkpoint", "has the start offset of each leader epoch.", "epoch offset"),
     RECOVERY_POINTS(
             "recovery-point-offset-checkpoint",
-            "says up to which offset each partition is safe on disk. After a crash, a broker checks what is behind it.",
+            "has the recovery point of each partition: the log is flushed up to it. After a crash, log" + " recovery starts there.",
             "topic partition offset"),
     HIGH_WATERMARKS(
             "replication-offset-checkpoint",
@@ -33,18 +33,18 @@ enum TextFile {
             "topic partition offset"),
     LOG_STARTS(
             "log-start-offset-checkpoint",
-            "says where partitions begin whose first records were deleted. All others begin with their first segment.",
+            "has the log start offset of each partition whose first records were deleted. The others" + " start with their first segment.",
             "topic partition offset"),
     CLEANED(
             "cleaner-offset-checkpoint",
-            "says up to which offset each compacted partition has been compacted.",
+            "has the offset up to which the log cleaner has compacted each partition.",
             "topic partition offset"),
-    META("meta.properties", "says which node of which cluster the folder belongs to."),
-    PARTITION("partition.metadata", "has the id of the topic, which tells it from a deleted one of the same name."),
-    QUORUM_STATE("quorum-state", "has what the node remembers of elections: the leader, and whom it voted for."),
+    META("meta.properties", "has the node id and cluster id of the log directory."),
+    PARTITION("partition.metadata", "has the topic id, which distinguishes the topic from a deleted one of the same name."),
+    QUORUM_STATE("quorum-state", "has the node's KRaft election state: the leader and its own vote."),
     CLEAN_SHUTDOWN(
-            ".kafka_cleanshutdown", "says that the broker was stopped in order, and need not check its segments."),
-    LOCK(".lock", "keeps a second broker from using the folder.");
+            ".kafka_cleanshutdown", "marks a clean shutdown, so the broker skips log recovery."),
+    LOCK(".lock", "locks the log directory against a second broker.");
 
     private final String name;
     private final String sentence;
@@ -85,20 +85,20 @@ enum TextFile {
     private void rows(List<String> lines, Report report) {
         if (lines.isEmpty()) {
             // As brokers create it, before they have anything to write.
-            report.say("It names none.");
+            report.say("It has no entries.");
             return;
         }
         if (lines.size() < 2 || !lines.get(0).equals("0")) {
-            report.fault("It should begin with a line for its version, which is 0, and one for the number of rows.");
+            report.fault("It must start with a line for its version, 0, and a line for the number of rows.");
             return;
         }
         List<String> rows = lines.subList(2, lines.size());
         rows.forEach(row -> row(row, report));
         if (rows.isEmpty()) {
-            report.say("It names none.");
+            report.say("It has no entries.");
         }
         if (!lines.get(1).equals(String.valueOf(rows.size()))) {
-            report.fault("It says that it has " + lines.get(1) + " rows, and has " + rows.size() + ".");
+            report.fault("It declares " + lines.get(1) + " rows, but has " + rows.size() + ".");
         }
     }
 
@@ -106,7 +106,7 @@ enum TextFile {
         String[] names = columns.split(" ", -1);
         String[] values = row.split(" ", -1);
         if (values.length != names.length) {
-            report.fault("This should be " + String.join(", ", names) + ": " + row);
+            report.fault("A row must have " + String.join(", ", names) + ": " + row);
             return;
         }
         List<String> named = new ArrayList<>();
@@ -129,14 +129,14 @@ enum TextFile {
                 JsonNode parsed = JsonTexts.parse(text);
                 parsed.fieldNames().forEachRemaining(name -> json.set(name, parsed.get(name)));
             } catch (JsonTextException e) {
-                report.fault("It is no JSON: " + e.getMessage());
+                report.fault("It is not valid JSON: " + e.getMessage());
             }
         } else {
             Properties properties = new Properties();
             try {
                 properties.load(new StringReader(text));
             } catch (IllegalArgumentException e) {
-                report.fault("It has a \\u without four hex digits behind it.");
+                report.fault("It has a \\u that is not followed by four hex digits.");
             }
             new TreeMap<>(properties).forEach((name, value) -> json.put(name.toString(), value.toString()));
         }

@@ -37,7 +37,7 @@ class TimelineTest {
 
     @BeforeAll
     static void write() throws Exception {
-        Path recording = folder.resolve("said.wirecord");
+        Path recording = folder.resolve("traffic.wirecord");
         try (MockBroker kafka = MockBroker.start()) {
             kafka.exchanges().record(recording);
             kafka.on(ProduceRequest.class).onCall(1).fail(KafkaError.NOT_LEADER_OR_FOLLOWER);

@@ -124,7 +124,7 @@ class EncodeDecodeTest {
                 "wirecord: there is no file none.json; -f FILE reads one\n",
                 Run.of("encode", "Heartbeat", "none.json").expect(1).err());
         Run at = Run.of("encode", "Heartbeat", "@" + file).expect(2);
-        assertTrue(at.err().contains("to read what is in it, type -f " + file), at.err());
+        assertTrue(at.err().contains("to read its content as input, use -f " + file), at.err());
     }
 
     @Test
@@ -167,7 +167,7 @@ class EncodeDecodeTest {
 
     @Test
     void namesTheDashThatAWordProcessorMade() {
-        String advice = " begins with U+2014, a dash that word processors make: type --version\n";
+        String advice = " begins with U+2014, a typographic dash; use --version\n";
 
         assertTrue(Run.of("encode", "Heartbeat", "\u2014version", "4", JSON)
                 .expect(2)

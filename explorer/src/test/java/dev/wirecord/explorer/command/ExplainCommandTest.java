@@ -115,7 +115,7 @@ class ExplainCommandTest {
                 "wirecord: Line 1, column 8: \"g\" is not a hex digit, and the byte before it has one digit only.\n",
                 Run.of("explain", "00.00.0g").expect(1).err());
         // The tests run in the folder of the module, which has one named src.
-        assertTrue(Run.of("explain", "src").expect(1).err().startsWith("wirecord: src has no files of a broker"));
+        assertTrue(Run.of("explain", "src").expect(1).err().startsWith("wirecord: src contains no log segments"));
         assertEquals(
                 "wirecord: Line 1, column 2: \"l\" is not a hex digit, and the byte before it has one digit only.\n",
                 Run.of("explain", "AlterConfigs").expect(1).err());
@@ -377,10 +377,10 @@ class ExplainCommandTest {
     @Test
     void refusesOptionsThatDoNotGoTogether() {
         assertEquals(
-                "wirecord: --response needs --api NAME and --version N\nTry 'wirecord explain --help'.\n",
+                "wirecord: --response requires --api NAME and --version N\nTry 'wirecord explain --help'.\n",
                 Run.of("explain", "--response", "00").expect(2).err());
         assertTrue(
-                Run.of("explain", "--api", "Heartbeat", "00").expect(2).err().contains("go with --response or --body"));
+                Run.of("explain", "--api", "Heartbeat", "00").expect(2).err().contains("require --response or --body"));
         assertEquals(
                 "wirecord: HeartbeatResponse has versions 0-4, not 9\n",
                 Run.of("explain", "-r", "-a", "Heartbeat", "-v", "9", "00")

@@ -24,10 +24,10 @@ class FindCommandTest {
     @Test
     void nothingFoundIsAnError() {
         assertEquals(
-                "wirecord: nothing has \"no such\" in its name\n",
+                "wirecord: no name contains \"no such\"\n",
                 Run.of("find", "no", "such").expect(1).err());
         assertEquals(
-                "wirecord: nothing has \"?\" in its name\n",
+                "wirecord: no name contains \"?\"\n",
                 Run.of("find", "?").expect(1).err());
     }
 }

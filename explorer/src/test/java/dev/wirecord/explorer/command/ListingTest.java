@@ -240,7 +240,7 @@ class ListingTest {
         assertTrue(Run.of("42")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: no command is named 42; \"wirecord error 42\" says what the error means\n"));
+                .startsWith("wirecord: no command is named 42; \"wirecord error 42\" explains the error\n"));
         assertTrue(Run.of("apis", "Fetch").expect(2).err().startsWith("wirecord: unexpected argument Fetch\n"));
     }
 

@@ -78,7 +78,7 @@ class MockCommandTest {
 
     @Test
     void itHasTheRecordsOfARecording(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("said.wirecord");
+        Path file = folder.resolve("traffic.wirecord");
         try (MockBroker kafka = MockBroker.start();
                 KafkaProxy proxy = KafkaProxy.to(kafka.address())) {
             proxy.record(file);
@@ -111,11 +111,11 @@ class MockCommandTest {
         assertTrue(Run.of("mock", "--port", "0", "--topic", "orders:many")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: --topic is NAME or NAME:PARTITIONS, not orders:many"));
+                .startsWith("wirecord: --topic must be NAME or NAME:PARTITIONS, but was orders:many"));
         assertTrue(
                 Run.of("mock", "--port", "0", "--topic", "a b").expect(2).err().contains("--topic a b: "));
         assertTrue(
-                Run.of("mock", "--port", "0", "--brokers", "0").expect(2).err().contains("--brokers is 1 or more"));
+                Run.of("mock", "--port", "0", "--brokers", "0").expect(2).err().contains("--brokers must be at least 1, but was 0"));
     }
 
     private static void produce(String address) throws Exception {

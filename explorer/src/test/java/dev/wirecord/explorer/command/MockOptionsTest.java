@@ -194,9 +194,9 @@ class MockOptionsTest {
                 "--config message.max.bytes=many | message.max.bytes",
                 "--config group.min.session.timeout.ms=9 --config group.max.session.timeout.ms=8 | session.timeout.ms",
                 "--no-auto-create --delay-auto-creation | --delay-auto-creation has no effect",
-                "--truststore ca.pem | --truststore needs --keystore",
-                "--sasl-mechanisms PLAIN | --sasl-mechanisms needs --sasl-users",
-                "--only Produce | need --log-requests"
+                "--truststore ca.pem | --truststore requires --keystore",
+                "--sasl-mechanisms PLAIN | --sasl-mechanisms requires --sasl-users",
+                "--only Produce | require --log-requests"
             })
     void anInvalidFlagIsAUsageError(String flags, String expected) {
         String error = Run.of(arguments(flags)).expect(2).err();

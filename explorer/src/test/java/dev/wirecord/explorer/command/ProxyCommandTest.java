@@ -127,7 +127,7 @@ class ProxyCommandTest {
 
     @Test
     void explainShowsWhatItHasRecorded() throws Exception {
-        Path file = folder.resolve("said.wirecord");
+        Path file = folder.resolve("traffic.wirecord");
         heartbeats(proxy("--record", file.toString()));
         List<String> said = command.lines(3);
 

@@ -100,7 +100,7 @@ class SendCommandTest {
 
         Run run = Run.withInput("{\"topics\": null}", command("metadata")).expect(0);
 
-        assertTrue(run.err().startsWith("Standard input is not sent. Put - behind the API"), run.err());
+        assertTrue(run.err().startsWith("Standard input is not sent. Add - after the API"), run.err());
         assertEquals(List.of(), only(MetadataRequest.class).request().topics());
     }
 
@@ -136,7 +136,7 @@ class SendCommandTest {
         assertTrue(send("Heartbeat", HEARTBEAT, "-f", file)
                 .expect(2)
                 .err()
-                .startsWith("wirecord: either JSON or -f FILE, not both\n"));
+                .startsWith("wirecord: specify either JSON or -f FILE, not both\n"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class SendCommandTest {
 
         assertEquals("", run.out());
         assertEquals(
-                "The request was sent. Brokers do not answer when \"acks\" is 0; 1 or -1 asks for an answer.\n",
+                "The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a" + " response.\n",
                 run.err());
         server.exchanges().await(ProduceRequest.class, Duration.ofSeconds(20));
     }

@@ -128,6 +128,6 @@ class SendFailureTest {
         assertTrue(Run.of("send", "localhost:9092", "Metadata", "--timeout", "0")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: --timeout is a number of seconds, 0.001 or more, not 0\n"));
+                .startsWith("wirecord: --timeout must be at least 0.001 seconds, but was 0\n"));
     }
 }

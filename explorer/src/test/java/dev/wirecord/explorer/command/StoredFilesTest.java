@@ -79,7 +79,7 @@ class StoredFilesTest {
         new OffsetCheckpointFile(file.toFile(), new LogDirFailureChannel(1));
 
         assertEquals(0, Files.size(file));
-        assertHas(explain(file).expect(0), "has been compacted.\nIt names none.\n");
+        assertHas(explain(file).expect(0), "has compacted each partition.\nIt has no entries.\n");
     }
 
     @Test
@@ -109,7 +109,7 @@ class StoredFilesTest {
                 ".index, .timeindex, .txnindex agree with it.",
                 "2023-11-14T22:13:20.002Z at offset 2",
                 "producer 7 aborted offsets 0 to 2, last stable offset 3",
-                "producer 7 epoch 3, last heard of 2023-11-14T22:13:20.002Z",
+                "producer 7 epoch 3, last timestamp 2023-11-14T22:13:20.002Z",
                 "epoch 2, offset 4",
                 "topic_id: " + KafkaFiles.TOPIC);
     }
@@ -178,7 +178,7 @@ class StoredFilesTest {
                 explain(payments).expect(1),
                 "batch at byte 0, offset 0: checksum mismatch: the stored CRC is",
                 "\"order-1\"",
-                (third - second) + " bytes from byte " + second + " on are no batch. The next one begins at byte "
+                (third - second) + " bytes from byte " + second + " on are not a valid batch. The next one starts at byte "
                         + third,
                 "\"order-3\"");
     }
@@ -190,7 +190,7 @@ class StoredFilesTest {
         Files.delete(payments.resolveSibling("00000000000000000000.index"));
         Files.delete(payments.resolveSibling("00000000000000000000.timeindex"));
         Files.delete(payments.resolveSibling("00000000000000000000.txnindex"));
-        assertHas(explain(payments).expect(0), "\"order-2\"", "are the beginning of a batch", "2 records in 1 batch");
+        assertHas(explain(payments).expect(0), "\"order-2\"", "are a partial batch", "2 records in 1 batch");
 
         Files.write(payments, Arrays.copyOf(whole, whole.length + 1000));
         assertHas(explain(payments).expect(0), "1000 zeros", "6 records");
@@ -238,7 +238,7 @@ class StoredFilesTest {
             assertHas(
                     explain(file).expect(1),
                     "offset 1 at byte " + position(1) + ": the batch there ends with offset 2",
-                    "offset 3 at byte " + (third + 1) + ": no batch begins there");
+                    "offset 3 at byte " + (third + 1) + ": no batch starts at this position");
         }
     }
 
@@ -273,7 +273,7 @@ class StoredFilesTest {
         assertEquals(
                 Run.of("explain", "-f", folder).out(),
                 Run.of("explain", folder).expect(0).out());
-        assertTrue(Run.of("explain", "--records", "-1", folder).expect(2).err().contains("from 0 on"));
+        assertTrue(Run.of("explain", "--records", "-1", folder).expect(2).err().contains("--records must not be negative, but was -1"));
         assertTrue(Run.of("explain", "--site", "pages", folder).expect(2).err().contains("--site takes a capture"));
     }
 
@@ -283,7 +283,7 @@ class StoredFilesTest {
         assertHas(explain(log), "plain text");
 
         Path empty = Files.createDirectory(data.resolve("empty"));
-        assertTrue(explain(empty).expect(1).err().contains("has no files of a broker"));
+        assertTrue(explain(empty).expect(1).err().contains("contains no log segments"));
     }
 
     @Test

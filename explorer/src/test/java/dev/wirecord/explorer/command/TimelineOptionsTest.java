@@ -35,7 +35,7 @@ class TimelineOptionsTest {
 
     @BeforeEach
     void record() throws IOException {
-        recording = folder.resolve("said.wirecord");
+        recording = folder.resolve("traffic.wirecord");
         try (RecordingWriter writer =
                 new RecordingWriter(Files.newOutputStream(recording), new Redactor(CodecRegistry.load()))) {
             writer.write(new Conversation("10.0.0.7:5000").request(ByteBuffer.wrap(HEARTBEAT)));

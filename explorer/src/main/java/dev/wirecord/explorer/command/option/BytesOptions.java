@@ -140,7 +140,7 @@ public final class BytesOptions {
     /** What can be read as bytes is no name, even if a file is called so. */
     private List<Path> named() {
         if (!given.isEmpty() && !files.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "either HEX or -f FILE, not both");
+            throw new ParameterException(spec.commandLine(), "specify either HEX or -f FILE, not both");
         }
         if (named == null) {
             named = isBytes(String.join("\n", given))

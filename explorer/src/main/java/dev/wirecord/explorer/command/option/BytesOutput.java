@@ -18,10 +18,10 @@ public final class BytesOutput {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Write the bytes themselves into a file, or to standard output if it is -.")
+            description = "Write raw bytes to a file, or to standard output for -.")
     private Path file;
 
-    @Option(names = "--binary", description = "Write the bytes themselves to standard output.")
+    @Option(names = "--binary", description = "Write raw bytes to standard output.")
     private boolean binary;
 
     public void write(byte[] bytes) throws IOException {

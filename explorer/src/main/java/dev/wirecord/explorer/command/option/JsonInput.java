@@ -23,7 +23,7 @@ public final class JsonInput {
      */
     public static JsonNode read(CommandSpec spec, @Nullable String text, @Nullable Path file) throws IOException {
         if (text != null && file != null) {
-            throw new ParameterException(spec.commandLine(), "either JSON or -f FILE, not both");
+            throw new ParameterException(spec.commandLine(), "specify either JSON or -f FILE, not both");
         }
         if (text == null || text.equals(InputFile.STANDARD)) {
             return JsonTexts.parse(SavedText.of(InputFile.read(file)));

@@ -36,12 +36,12 @@ public final class MessageOptions {
 
     @Option(
             names = {"-r", "--response"},
-            description = "The bytes are a response. It does not name its API: add --api and --version.")
+            description = "The bytes are a response frame. Requires --api and --version, which its header lacks.")
     private boolean response;
 
     @Option(
             names = {"-b", "--body"},
-            description = "The bytes are a body, without size prefix and header. Add --api and --version.")
+            description = "The bytes are a body, without size prefix and header. Requires --api and --version.")
     private boolean body;
 
     @Option(
@@ -132,12 +132,12 @@ public final class MessageOptions {
         boolean needed = response || body;
         if (needed && (api == null || version == null)) {
             throw new ParameterException(
-                    spec.commandLine(), (body ? "--body" : "--response") + " needs --api NAME and --version N");
+                    spec.commandLine(), (body ? "--body" : "--response") + " requires --api NAME and --version N");
         }
         if (!needed && (api != null || version != null)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--api and --version go with --response or --body; a request frame says what it is itself");
+                    "--api and --version require --response or --body; a request frame has both in its header");
         }
     }
 
@@ -170,7 +170,7 @@ public final class MessageOptions {
             return new Recognition(
                     name,
                     tree,
-                    List.of("The size prefix is missing: put the four bytes of the size before the others."));
+                    List.of("The size prefix is missing: prepend the size as an int32."));
         }
         return new Recognition(name, tree, Recognizer.advice(registry, bytes));
     }

@@ -13,7 +13,7 @@ public final class NamedMessages {
     @Parameters(
             paramLabel = "NAME",
             completionCandidates = Candidates.Messages.class,
-            description = "An API by name or key, or a message by name, in any case.")
+            description = "An API name or key, or a message name, ignoring case.")
     private @Nullable String name;
 
     /** The request and the response of an API, or the one message of that name. */

@@ -8,7 +8,7 @@ public final class NamesOption {
 
     @Option(
             names = "--names",
-            description = "Write error codes and enumerations by name into JSON, which \"wirecord encode\" reads, too.")
+            description = "Write error codes and enumerations by name in JSON; \"wirecord encode\" accepts these names.")
     private boolean names;
 
     boolean isGiven() {

@@ -20,7 +20,7 @@ public final class OutputOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--json", description = "Write JSON, for programs.")
+    @Option(names = "--json", description = "Write JSON.")
     private boolean json;
 
     @Option(

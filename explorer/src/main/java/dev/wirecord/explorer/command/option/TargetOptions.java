@@ -13,7 +13,7 @@ public final class TargetOptions {
             index = "0",
             paramLabel = "NAME|KEY",
             completionCandidates = Candidates.Messages.class,
-            description = "An API by name or key, or a message by name, in any case.")
+            description = "An API name or key, or a message name, ignoring case.")
     private String name;
 
     @Option(
@@ -25,7 +25,7 @@ public final class TargetOptions {
 
     @Option(
             names = {"-r", "--response"},
-            description = "The response of the API, not its request.")
+            description = "Use the API's response instead of its request.")
     private boolean response;
 
     /** What the options say; a version that Kafka 4 dropped is one of another registry. */

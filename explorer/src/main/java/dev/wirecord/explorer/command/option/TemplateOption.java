@@ -20,8 +20,7 @@ public final class TemplateOption {
     @Option(
             names = "--template",
             description =
-                    "Print JSON to begin with, which has every field of the version with its default, and one element"
-                            + " in each list. Standard error says what the fields are for.")
+                    "Print a JSON template with every field's default and one element in each array. The field" + " descriptions go to standard error.")
     private boolean template;
 
     /**
@@ -31,7 +30,7 @@ public final class TemplateOption {
      */
     public boolean isGiven(boolean input) {
         if (template && input) {
-            throw new ParameterException(spec.commandLine(), "--template prints JSON, and reads none");
+            throw new ParameterException(spec.commandLine(), "--template cannot be combined with JSON input");
         }
         return template;
     }

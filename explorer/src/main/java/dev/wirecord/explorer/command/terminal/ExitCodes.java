@@ -13,9 +13,9 @@ public final class ExitCodes {
     /** The codes in a command's help. */
     public static final String SOUND_HELP = "0:The input is valid, or there was no input.";
 
-    public static final String WRONG_HELP = "1:The input is wrong or cannot be read, or the output cannot be written.";
+    public static final String WRONG_HELP = "1:The input is invalid or unreadable, or the output cannot be written.";
     public static final String UNWRITTEN_HELP = "1:The output cannot be written.";
-    public static final String USAGE_HELP = "2:An option, a name or a version does not exist.";
+    public static final String USAGE_HELP = "2:Unknown option, name or version.";
 
     private ExitCodes() {}
 }
