@@ -39,10 +39,17 @@ final class AnswerParts {
                 case TAG, SIZE -> {}
                 case UNKNOWN_TAGGED_FIELD ->
                     child.child(NodeKind.DATA).ifPresent(data -> parts.add(part(child.name(), data)));
-                default -> parts.add(part(name(child), child));
+                default -> addField(parts, child);
             }
         }
         return parts;
+    }
+
+    /** The reason is quoted, so that {@code explain} can skip it when it reads these lines back. */
+    private void addField(List<Part> parts, MessageNode field) {
+        Optional<MessageNode> error = field.child("decodeError").filter(child -> child.kind() == NodeKind.PART);
+        parts.add(error.isPresent() ? scalar(name(field), field) : part(name(field), field));
+        error.ifPresent(reason -> parts.add(Part.error(name(field) + "Error", ScalarText.of(reason.note()))));
     }
 
     private static String name(MessageNode field) {

@@ -1,4 +1,11 @@
 package dev.wirecord.explorer.command;
+import java.io.IOException;
+import java.io.ByteArrayOutputStream;
+import java.time.InstantSource;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.Redactor;
+import dev.wirecord.conversation.RecordingWriter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -86,5 +93,22 @@ class ConsumerProtocolTest {
                 .out();
 
         assertTrue(out.contains("not decoded as ConsumerProtocolSubscription: ownedPartitions: "), out);
+    }
+
+    @Test
+    void theListingHasTheReasonAndCanBeExplainedAgain() throws IOException {
+        String metadata = "000100000001000174ffffffff";
+        String body = "000167 00002710 0000 0008636f6e73756d6572 00000001 000172 0000000d".replace(" ", "") + metadata;
+        byte[] frame = HexFormat.of().parseHex("%08x000b000000000000000161%s".formatted(11 + body.length() / 2, body));
+        ByteArrayOutputStream recording = new ByteArrayOutputStream();
+        try (RecordingWriter writer = new RecordingWriter(recording, new Redactor(CodecRegistry.load()))) {
+            writer.write(new Conversation("client", () -> "127.0.0.1:9092", InstantSource.system()).request(ByteBuffer.wrap(frame)));
+        }
+
+        String listing = Run.withInput(recording.toByteArray(), "explain", "--trees").expect(0).out();
+        Run again = Run.withInput(listing, "explain", "--json").expect(0);
+
+        assertTrue(listing.contains("metadataError: \"not decoded as ConsumerProtocolSubscription: ownedPartitions"), listing);
+        assertEquals(HexFormat.of().formatHex(frame), again.json().at("/messages/0/bytes").asText());
     }
 }

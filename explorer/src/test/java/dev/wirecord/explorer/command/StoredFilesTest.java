@@ -193,7 +193,7 @@ class StoredFilesTest {
         assertHas(explain(payments).expect(0), "\"order-2\"", "are a partial batch", "2 records in 1 batch");
 
         Files.write(payments, Arrays.copyOf(whole, whole.length + 1000));
-        assertHas(explain(payments).expect(0), "1000 zeros", "6 records");
+        assertHas(explain(payments).expect(0), "1000 preallocated zero bytes", "6 records");
     }
 
     /** Compaction keeps the last batch of a producer for its sequence number, even when no record is left in it. */
@@ -274,7 +274,7 @@ class StoredFilesTest {
                 Run.of("explain", "-f", folder).out(),
                 Run.of("explain", folder).expect(0).out());
         assertTrue(Run.of("explain", "--records", "-1", folder).expect(2).err().contains("--records must not be negative, but was -1"));
-        assertTrue(Run.of("explain", "--site", "pages", folder).expect(2).err().contains("--site takes a capture"));
+        assertTrue(Run.of("explain", "--site", "pages", folder).expect(2).err().contains("--site does not apply to a broker's files"));
     }
 
     @Test

@@ -68,6 +68,8 @@ class AnswerTextTest {
                 - errorCode: 0, groupId: "orders", groupState: "Stable", protocolType: "consumer", protocolData: "range"
                   members:
                   - memberId: "m-1", clientId: "app", clientHost: "/127.0.0.1", memberMetadata: 0xff01
+                    memberMetadataError: "not decoded as ConsumerProtocolSubscription: unsupported version; \
+                the data has version -255, supported versions are 0-3"
                     memberAssignment:
                       version: 3
                       assignedPartitions:

@@ -49,6 +49,17 @@ final class TreesText {
             }
             at = text.indexOf(MARK, next) + MARK.length();
             values.put(field.name(), value(field.type(), indent));
+            skipDecodeError(text.substring(next, text.indexOf(MARK, next)));
+        }
+    }
+
+    /** Skips the reason that follows consumer-protocol bytes that could not be decoded. */
+    private void skipDecodeError(String field) {
+        String label = field + "Error: ";
+        int next = skip(at, " ,\r\n");
+        if (text.startsWith(label + "\"not decoded as ", next)) {
+            at = next + label.length();
+            string();
         }
     }
 
