@@ -64,7 +64,8 @@ final class AnswerPrinter {
     int print(int apiKey, int version, Optional<ByteBuffer> answer) {
         PrintWriter err = command.getErr();
         if (answer.isEmpty()) {
-            err.println("The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a" + " response.");
+            err.println("The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a"
+                    + " response.");
             return ExitCodes.SOUND;
         }
         MessageTree tree = explainer.response(answer.get(), apiKey, version);

@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
         header = "Lists Kafka's APIs.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "Shows each API's key, name, versions, flexible versions (compact lengths and tagged fields)" + " and listener types.",
+        description = "Shows each API's key, name, versions, flexible versions (compact lengths and tagged fields)"
+                + " and listener types.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord apis",

@@ -15,7 +15,8 @@ import picocli.CommandLine.Spec;
         name = "generate-completion",
         header = "Prints a completion script for bash and zsh.",
         descriptionHeading = "%n",
-        description = "It completes commands, options, and the names of all APIs, messages, errors and releases" + " known when it is generated.",
+        description = "It completes commands, options, and the names of all APIs, messages, errors and releases"
+                + " known when it is generated.",
         footerHeading = "%nExamples:%n",
         footer = "  source <(wirecord generate-completion)",
         mixinStandardHelpOptions = true,

@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
         header = "Decodes a message to JSON.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "Writes the body in the format of kafka-clients' JSON converters. The message name and" + " anything that JSON cannot represent, such as unknown tagged fields, go to standard error.",
+        description = "Writes the body in the format of kafka-clients' JSON converters. The message name and"
+                + " anything that JSON cannot represent, such as unknown tagged fields, go to standard error.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord decode -f request.bin",

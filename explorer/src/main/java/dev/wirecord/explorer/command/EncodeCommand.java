@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
         header = "Encodes JSON to the bytes of a message.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "The JSON has the format of kafka-clients' JSON converters. The body is printed in hex;" + " --frame adds the size prefix and header.",
+        description = "The JSON has the format of kafka-clients' JSON converters. The body is printed in hex;"
+                + " --frame adds the size prefix and header.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord encode FindCoordinator --version 0 '{\"key\": \"group\"}'",

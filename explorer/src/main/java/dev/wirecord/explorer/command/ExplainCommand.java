@@ -54,7 +54,8 @@ import picocli.CommandLine.Spec;
         parameterListHeading = "%n",
         description = {
             "Shows every field of a message with its offset, size, type, value and meaning.",
-            "The input can be raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or" + " a log line. The first line of output reports how it was interpreted.",
+            "The input can be raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or"
+                    + " a log line. The first line of output reports how it was interpreted.",
             "Without options, frames are read as requests, or as responses if their API can be determined. Malformed input is explained up to the error.",
             "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with its response, summarizes the traffic, or writes a web page. Several capture files are read as one.",
             "For a broker's file, such as a log segment or an index, or for a log directory, it lists the contents. There, --topic names the topic of a segment outside its directory."
@@ -139,8 +140,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Option(
             names = "--names",
-            description =
-                    "With --json: write error codes and enumerations by name. Trees always show the name after" + " the number.")
+            description = "With --json: write error codes and enumerations by name. Trees always show the name after"
+                    + " the number.")
     private boolean names;
 
     @Override

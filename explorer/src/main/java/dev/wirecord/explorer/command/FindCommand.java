@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
         header = "Finds APIs, fields, errors and KIPs by words in their names.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description =
-                "A name must contain all words, ignoring case. KIPs are found by number, and by the words of" + " the schemas that mention them.",
+        description = "A name must contain all words, ignoring case. KIPs are found by number, and by the words of"
+                + " the schemas that mention them.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord find topic id               # which messages have one",
@@ -33,11 +33,7 @@ import picocli.CommandLine.Parameters;
             "  wirecord find rack --json | jq -r '.[] | select(.kind == \"field\") | .name'"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:At least one match.",
-            "1:No match, or the output cannot be written.",
-            "2:Unknown option."
-        })
+        exitCodeList = {"0:At least one match.", "1:No match, or the output cannot be written.", "2:Unknown option."})
 public final class FindCommand implements Callable<Integer> {
 
     /**

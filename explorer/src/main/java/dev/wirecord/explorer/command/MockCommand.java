@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Use the address that it prints as bootstrap.servers. Topics are created automatically, as in" + " Kafka.",
             "",
-            "Nothing is persisted. Press Ctrl-C to stop it. With --json, the first line of output is an" + " object with the address in bootstrapServers."
+            "Nothing is persisted. Press Ctrl-C to stop it. With --json, the first line of output is an"
+                    + " object with the address in bootstrapServers."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -19,7 +19,8 @@ final class MockOptions {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "9092",
-            description = "The port of the first broker; the others use the next ports. 0 selects free ports. Default:" + " ${DEFAULT-VALUE}.")
+            description = "The port of the first broker; the others use the next ports. 0 selects free ports. Default:"
+                    + " ${DEFAULT-VALUE}.")
     int port;
 
     @Option(
@@ -31,8 +32,7 @@ final class MockOptions {
     @Option(
             names = "--advertised-host",
             paramLabel = "HOST",
-            description =
-                    "The advertised host. Default: the bind address, or the loopback address for 0.0.0.0.")
+            description = "The advertised host. Default: the bind address, or the loopback address for 0.0.0.0.")
     @Nullable String advertisedHost;
 
     @Option(

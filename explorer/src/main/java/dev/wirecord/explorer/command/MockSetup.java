@@ -101,7 +101,9 @@ final class MockSetup {
 
     private void tls() throws IOException {
         require(flags.keystore != null || flags.truststore == null, "--truststore requires --keystore");
-        require(flags.keystore != null || flags.keystorePassword == null, "--keystore-password-file requires --keystore");
+        require(
+                flags.keystore != null || flags.keystorePassword == null,
+                "--keystore-password-file requires --keystore");
         require(
                 flags.truststore != null || flags.truststorePassword == null,
                 "--truststore-password-file requires --truststore");

@@ -33,9 +33,12 @@ import picocli.CommandLine.Spec;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = {
-            "Runs a proxy in front of a cluster, and prints a line for each request and its response:" + " time, client, broker, API, sizes, latency, topics, groups and errors. Use the address that" + " it prints as the clients' bootstrap.servers.",
+            "Runs a proxy in front of a cluster, and prints a line for each request and its response:"
+                    + " time, client, broker, API, sizes, latency, topics, groups and errors. Use the address that"
+                    + " it prints as the clients' bootstrap.servers.",
             "",
-            "It listens only on the loopback address, and SASL passes through. Passwords and tokens are" + " redacted, except inside record keys and values. Press Ctrl-C to stop it."
+            "It listens only on the loopback address, and SASL passes through. Passwords and tokens are"
+                    + " redacted, except inside record keys and values. Press Ctrl-C to stop it."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -67,7 +70,8 @@ public final class ProxyCommand implements Callable<Integer> {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "19092",
-            description = "The bootstrap port; brokers use the next ports. 0 selects free ports. Default:" + " ${DEFAULT-VALUE}.")
+            description = "The bootstrap port; brokers use the next ports. 0 selects free ports. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(

@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
         header = "Sends a request to a broker and shows the response.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description =
-                "Fields that the JSON omits have their defaults. The name of the response and the" + " descriptions of its error codes go to standard error.",
+        description = "Fields that the JSON omits have their defaults. The name of the response and the"
+                + " descriptions of its error codes go to standard error.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord send localhost:9092 Metadata",
@@ -106,7 +106,8 @@ public final class SendCommand implements Callable<Integer> {
             names = {"-v", "--version"},
             paramLabel = "N",
             completionCandidates = Candidates.Versions.class,
-            description = "The API version. Default: the highest that the broker supports and that can represent the" + " request.")
+            description = "The API version. Default: the highest that the broker supports and that can represent the"
+                    + " request.")
     private @Nullable String version;
 
     @Option(

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
         header = "Serves the web pages on localhost.",
         descriptionHeading = "%n",
         description = {
-            "Serves the pages of \"wirecord site\". Its page for explaining bytes also accepts packets," + " log lines and JSON.",
+            "Serves the pages of \"wirecord site\". Its page for explaining bytes also accepts packets,"
+                    + " log lines and JSON.",
             "",
             "It listens only on the loopback address and stores nothing. Press Ctrl-C to stop it."
         },
@@ -41,7 +42,8 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (port < 0 || port > 0xffff) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
         try (PageServer server = PageServer.start(CodecRegistry.load(), port)) {
             PrintWriter out = spec.commandLine().getOut();

@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
         header = "Writes web pages of all messages.",
         descriptionHeading = "%n",
         description = {
-            "Writes web pages that show every version of every message, byte by byte, and one that" + " explains the bytes that you paste.",
+            "Writes web pages that show every version of every message, byte by byte, and one that"
+                    + " explains the bytes that you paste.",
             "",
             "The pages are self-contained: open index.html in a browser, or copy the directory to a web" + " server."
         },
@@ -51,8 +52,7 @@ public final class SiteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (InputFile.isStandard(folder)) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--output must be a directory, but was -");
+            throw new CommandLine.ParameterException(spec.commandLine(), "--output must be a directory, but was -");
         }
         PrintWriter out = spec.commandLine().getOut();
         Site site = customOnly ? customSite() : new Site(CodecRegistry.load(), false);

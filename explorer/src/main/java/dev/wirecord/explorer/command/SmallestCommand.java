@@ -25,8 +25,8 @@ import picocli.CommandLine.Mixin;
         header = "Shows a sample of a message.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description =
-                "Shows the smallest message that has every field, as bytes and as a tree: numbers are zero," + " strings are empty, every array has one element, and tagged fields are omitted.",
+        description = "Shows the smallest message that has every field, as bytes and as a tree: numbers are zero,"
+                + " strings are empty, every array has one element, and tagged fields are omitted.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord smallest AddOffsetsToTxn",

@@ -29,7 +29,9 @@ import picocli.CommandLine.Mixin;
         header = "Shows what each version of a message changed.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "For each version: the first Kafka release that supports it, fields that were added or" + " removed, became nullable or tagged, and where flexible versions begin. Comments of Kafka's" + " schemas about a version are shown below it.",
+        description = "For each version: the first Kafka release that supports it, fields that were added or"
+                + " removed, became nullable or tagged, and where flexible versions begin. Comments of Kafka's"
+                + " schemas about a version are shown below it.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord versions Metadata             # request and response",

@@ -43,8 +43,8 @@ final class ProducerSnapshot {
         }
         ends.end();
         if (count < 0 || HEADER + (long) count * ENTRY != bytes.limit()) {
-            report.fault("It declares " + count + " producers, but has bytes for "
-                    + (bytes.limit() - HEADER) / ENTRY + ".");
+            report.fault(
+                    "It declares " + count + " producers, but has bytes for " + (bytes.limit() - HEADER) / ENTRY + ".");
         }
         report.say(count == 1 ? "1 producer." : count + " producers.");
     }

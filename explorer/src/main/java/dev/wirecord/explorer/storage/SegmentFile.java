@@ -46,8 +46,7 @@ final class SegmentFile implements Closeable {
             boolean isEnd = !isBroken && segment.partialBytes() == 0;
             if (isEnd || !isResumed(isBroken)) {
                 if (segment.unusedBytes() > 0) {
-                    report.say(
-                            "The last batch is followed by " + segment.unusedBytes() + " preallocated zero bytes.");
+                    report.say("The last batch is followed by " + segment.unusedBytes() + " preallocated zero bytes.");
                 }
                 return Optional.empty();
             }
@@ -69,8 +68,9 @@ final class SegmentFile implements Closeable {
             damaged = true;
             report.fault("No batch follows in the " + (Files.size(file) - end) + " bytes from byte " + end + " on.");
         } else {
-            report.say(
-                    "The last " + segment.partialBytes() + " bytes are a partial batch: the broker is still writing it, or crashed. Log recovery" + " truncates them.");
+            report.say("The last " + segment.partialBytes()
+                    + " bytes are a partial batch: the broker is still writing it, or crashed. Log recovery"
+                    + " truncates them.");
         }
         return next.isPresent();
     }

@@ -25,7 +25,8 @@ enum TextFile {
     LEADER_EPOCHS("leader-epoch-checkpoint", "has the start offset of each leader epoch.", "epoch offset"),
     RECOVERY_POINTS(
             "recovery-point-offset-checkpoint",
-            "has the recovery point of each partition: the log is flushed up to it. After a crash, log" + " recovery starts there.",
+            "has the recovery point of each partition: the log is flushed up to it. After a crash, log"
+                    + " recovery starts there.",
             "topic partition offset"),
     HIGH_WATERMARKS(
             "replication-offset-checkpoint",
@@ -33,17 +34,19 @@ enum TextFile {
             "topic partition offset"),
     LOG_STARTS(
             "log-start-offset-checkpoint",
-            "has the log start offset of each partition whose first records were deleted. The others" + " start with their first segment.",
+            "has the log start offset of each partition whose first records were deleted. The others"
+                    + " start with their first segment.",
             "topic partition offset"),
     CLEANED(
             "cleaner-offset-checkpoint",
             "has the offset up to which the log cleaner has compacted each partition.",
             "topic partition offset"),
     META("meta.properties", "has the node id and cluster id of the log directory."),
-    PARTITION("partition.metadata", "has the topic id, which distinguishes the topic from a deleted one of the same name."),
+    PARTITION(
+            "partition.metadata",
+            "has the topic id, which distinguishes the topic from a deleted one of the same name."),
     QUORUM_STATE("quorum-state", "has the node's KRaft election state: the leader and its own vote."),
-    CLEAN_SHUTDOWN(
-            ".kafka_cleanshutdown", "marks a clean shutdown, so the broker skips log recovery."),
+    CLEAN_SHUTDOWN(".kafka_cleanshutdown", "marks a clean shutdown, so the broker skips log recovery."),
     LOCK(".lock", "locks the log directory against a second broker.");
 
     private final String name;

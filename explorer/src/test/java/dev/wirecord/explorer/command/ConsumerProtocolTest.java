@@ -1,17 +1,17 @@
 package dev.wirecord.explorer.command;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import java.time.InstantSource;
-import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.Conversation;
-import dev.wirecord.conversation.Redactor;
-import dev.wirecord.conversation.RecordingWriter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.RecordingWriter;
+import dev.wirecord.conversation.Redactor;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
@@ -102,13 +102,20 @@ class ConsumerProtocolTest {
         byte[] frame = HexFormat.of().parseHex("%08x000b000000000000000161%s".formatted(11 + body.length() / 2, body));
         ByteArrayOutputStream recording = new ByteArrayOutputStream();
         try (RecordingWriter writer = new RecordingWriter(recording, new Redactor(CodecRegistry.load()))) {
-            writer.write(new Conversation("client", () -> "127.0.0.1:9092", InstantSource.system()).request(ByteBuffer.wrap(frame)));
+            writer.write(new Conversation("client", () -> "127.0.0.1:9092", InstantSource.system())
+                    .request(ByteBuffer.wrap(frame)));
         }
 
-        String listing = Run.withInput(recording.toByteArray(), "explain", "--trees").expect(0).out();
+        String listing = Run.withInput(recording.toByteArray(), "explain", "--trees")
+                .expect(0)
+                .out();
         Run again = Run.withInput(listing, "explain", "--json").expect(0);
 
-        assertTrue(listing.contains("metadataError: \"not decoded as ConsumerProtocolSubscription: ownedPartitions"), listing);
-        assertEquals(HexFormat.of().formatHex(frame), again.json().at("/messages/0/bytes").asText());
+        assertTrue(
+                listing.contains("metadataError: \"not decoded as ConsumerProtocolSubscription: ownedPartitions"),
+                listing);
+        assertEquals(
+                HexFormat.of().formatHex(frame),
+                again.json().at("/messages/0/bytes").asText());
     }
 }

@@ -114,8 +114,10 @@ class MockCommandTest {
                 .startsWith("wirecord: --topic must be NAME or NAME:PARTITIONS, but was orders:many"));
         assertTrue(
                 Run.of("mock", "--port", "0", "--topic", "a b").expect(2).err().contains("--topic a b: "));
-        assertTrue(
-                Run.of("mock", "--port", "0", "--brokers", "0").expect(2).err().contains("--brokers must be at least 1, but was 0"));
+        assertTrue(Run.of("mock", "--port", "0", "--brokers", "0")
+                .expect(2)
+                .err()
+                .contains("--brokers must be at least 1, but was 0"));
     }
 
     private static void produce(String address) throws Exception {

@@ -185,7 +185,9 @@ class PackagedIT {
         Run run = run(Map.of("LC_ALL", "C"), "{\"clientSoftwareName\": \"a\u00fc\"}", "sh", "-c", command);
 
         assertEquals(
-                "wirecord: the text after entSoftwareName\": \"a in an argument is not US-ASCII, the encoding" + " of the locale. Set LC_ALL=C.UTF-8, or pass the text in a file or on standard input, in" + " UTF-8.\n",
+                "wirecord: the text after entSoftwareName\": \"a in an argument is not US-ASCII, the encoding"
+                        + " of the locale. Set LC_ALL=C.UTF-8, or pass the text in a file or on standard input, in"
+                        + " UTF-8.\n",
                 run.expect(1).err());
     }
 

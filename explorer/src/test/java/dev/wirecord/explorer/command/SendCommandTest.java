@@ -211,7 +211,8 @@ class SendCommandTest {
 
         assertEquals("", run.out());
         assertEquals(
-                "The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a" + " response.\n",
+                "The request was sent. Brokers do not respond when \"acks\" is 0; set it to 1 or -1 for a"
+                        + " response.\n",
                 run.err());
         server.exchanges().await(ProduceRequest.class, Duration.ofSeconds(20));
     }

@@ -31,6 +31,8 @@ class ServeCommandTest {
     @Test
     void refusesWhatIsNoPort() {
         assertEquals(2, run("serve", "--port", "70000"));
-        assertTrue(err.toString().startsWith("wirecord: --port must be between 0 and 65535, but was 70000"), err.toString());
+        assertTrue(
+                err.toString().startsWith("wirecord: --port must be between 0 and 65535, but was 70000"),
+                err.toString());
     }
 }

@@ -178,8 +178,8 @@ class StoredFilesTest {
                 explain(payments).expect(1),
                 "batch at byte 0, offset 0: checksum mismatch: the stored CRC is",
                 "\"order-1\"",
-                (third - second) + " bytes from byte " + second + " on are not a valid batch. The next one starts at byte "
-                        + third,
+                (third - second) + " bytes from byte " + second
+                        + " on are not a valid batch. The next one starts at byte " + third,
                 "\"order-3\"");
     }
 
@@ -273,8 +273,14 @@ class StoredFilesTest {
         assertEquals(
                 Run.of("explain", "-f", folder).out(),
                 Run.of("explain", folder).expect(0).out());
-        assertTrue(Run.of("explain", "--records", "-1", folder).expect(2).err().contains("--records must not be negative, but was -1"));
-        assertTrue(Run.of("explain", "--site", "pages", folder).expect(2).err().contains("--site does not apply to a broker's files"));
+        assertTrue(Run.of("explain", "--records", "-1", folder)
+                .expect(2)
+                .err()
+                .contains("--records must not be negative, but was -1"));
+        assertTrue(Run.of("explain", "--site", "pages", folder)
+                .expect(2)
+                .err()
+                .contains("--site does not apply to a broker's files"));
     }
 
     @Test

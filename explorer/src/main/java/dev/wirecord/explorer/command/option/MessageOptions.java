@@ -167,10 +167,7 @@ public final class MessageOptions {
                 .put(bytes)
                 .flip();
         if (explainer.response(framed, found.apiKey(), number).isSound()) {
-            return new Recognition(
-                    name,
-                    tree,
-                    List.of("The size prefix is missing: prepend the size as an int32."));
+            return new Recognition(name, tree, List.of("The size prefix is missing: prepend the size as an int32."));
         }
         return new Recognition(name, tree, Recognizer.advice(registry, bytes));
     }

@@ -8,7 +8,8 @@ public final class NamesOption {
 
     @Option(
             names = "--names",
-            description = "Write error codes and enumerations by name in JSON; \"wirecord encode\" accepts these names.")
+            description =
+                    "Write error codes and enumerations by name in JSON; \"wirecord encode\" accepts these names.")
     private boolean names;
 
     boolean isGiven() {

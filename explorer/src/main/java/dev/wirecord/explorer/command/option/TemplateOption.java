@@ -19,8 +19,8 @@ public final class TemplateOption {
 
     @Option(
             names = "--template",
-            description =
-                    "Print a JSON template with every field's default and one element in each array. The field" + " descriptions go to standard error.")
+            description = "Print a JSON template with every field's default and one element in each array. The field"
+                    + " descriptions go to standard error.")
     private boolean template;
 
     /**
