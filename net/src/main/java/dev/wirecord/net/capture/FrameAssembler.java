@@ -12,6 +12,9 @@ final class FrameAssembler {
     /** A size prefix alone allocates no more than this. */
     private static final int INITIAL_CAPACITY = 1 << 14;
 
+    /** Covers Kafka's default limits for a batch, so that most large frames are not copied again. */
+    private static final int DEFAULT_BATCH_LIMIT = (1 << 20) + (1 << 16);
+
     private static final int GROWTH = 4;
     private static final byte[] NO_BYTES = {};
 
@@ -99,7 +102,10 @@ final class FrameAssembler {
         if (captured == passed) {
             if (captured + length > frame.length) {
                 frame = Arrays.copyOf(
-                        frame, Math.min(Integer.BYTES + size, Math.max(captured + length, GROWTH * frame.length)));
+                        frame,
+                        Math.min(
+                                Integer.BYTES + size,
+                                Math.max(captured + length, Math.max(DEFAULT_BATCH_LIMIT, GROWTH * frame.length))));
             }
             bytes.get(at, frame, captured, length);
             captured += length;

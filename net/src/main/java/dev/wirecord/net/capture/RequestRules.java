@@ -100,7 +100,11 @@ class RequestRules implements BoundaryScanner.Rules {
         // Only a proxy changes the client id on a connection, so another id most likely belongs to a frame in a record
         // value.
         if (previous != null && !clientId.equals(FrameChecks.clientId(previous, 0))) {
-            return false;
+            return scanner.endsExactly()
+                    && phase != Phase.CUT
+                    && scanner.isChained()
+                    && isContinuedByNext(bytes)
+                    && scanner.decodes();
         }
         boolean isReadable = isReadable(clientId);
         if (scanner.coversAll() || continues) {

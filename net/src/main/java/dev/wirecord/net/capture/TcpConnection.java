@@ -170,7 +170,10 @@ final class TcpConnection {
             reportNoReply();
         }
         if (kafka != null) {
-            kafka.onTimer(now);
+            // Time in the reorder queue is not silence of the sender, so it must not settle a search.
+            if (queuedBytes() == 0) {
+                kafka.onTimer(now);
+            }
             advance(kafka, now);
         }
     }
@@ -199,10 +202,10 @@ final class TcpConnection {
             // Segments can wait for each other if one is a retransmission. The client's goes first then.
             if (ours != null && (!isBlocked(first, ours) || (theirs != null && isBlocked(1 - first, theirs)))) {
                 directions[first].remove(ours);
-                receiver.accept(first, ours, now);
+                receiver.accept(first, ours, ours.arrival());
             } else if (theirs != null && !isBlocked(1 - first, theirs)) {
                 directions[1 - first].remove(theirs);
-                receiver.accept(1 - first, theirs, now);
+                receiver.accept(1 - first, theirs, theirs.arrival());
             } else if (!skipGap(receiver, first, now, isFinal) && !skipGap(receiver, 1 - first, now, isFinal)) {
                 return;
             }

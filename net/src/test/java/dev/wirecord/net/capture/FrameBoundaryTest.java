@@ -96,6 +96,38 @@ class FrameBoundaryTest {
     }
 
     @Test
+    void aStalledQueueDoesNotTurnARecordValueIntoARequest() {
+        TcpScript tcp =
+                new TcpScript().send(CLIENT, 0, heartbeat(99, "embedded")).send(CLIENT, 0, new byte[4]);
+        Sent retransmitted = tcp.packets.remove(1).at(5000);
+        for (int n = 1; n <= 100; n++) {
+            tcp.send(CLIENT, n * 50L, heartbeat(n));
+        }
+        tcp.packets.add(retransmitted);
+
+        assertEquals(
+                IntStream.rangeClosed(1, 100)
+                        .mapToObj(n -> n + " REQUESTS_ONLY")
+                        .toList(),
+                Listing.of(tcp).lines());
+    }
+
+    @Test
+    void theClientIdMayChangeInAGapOfAOneWayCapture() {
+        TcpScript tcp = new TcpScript()
+                .connect(0)
+                .send(CLIENT, 1, heartbeat(1))
+                .send(CLIENT, 2, heartbeat(2))
+                .lost()
+                .flags(BROKER, 2, ACK);
+        for (int n = 3; n <= 100; n++) {
+            tcp.send(CLIENT, n * 50L, heartbeat(n, "other"));
+        }
+
+        assertEquals(99, Listing.of(tcp).exchanges().size());
+    }
+
+    @Test
     void anAmbiguousStartIsReported() {
         Listing listing = Listing.of(new TcpScript()
                 .send(CLIENT, 0, concat(new byte[5], heartbeat(1), new byte[1]))
