@@ -150,6 +150,12 @@ final class ClientConfig {
         return unread;
     }
 
+    /** Returns a value for an error. A stray backslash joins the next line to it, and that may have a password. */
+    static String shown(String value) {
+        int equals = value.indexOf('=');
+        return equals < 0 ? value : value.substring(0, equals) + "=...";
+    }
+
     /** Prefixes a message with the file name. It must not quote a secret. */
     String describe(String message) {
         return file + ": " + message;

@@ -101,7 +101,7 @@ public final class ClientSecurity {
         String protocol = value.toUpperCase(Locale.ROOT);
         if (!PROTOCOLS.contains(protocol)) {
             throw config.error(
-                    "security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + value + ".");
+                    "security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + ClientConfig.shown(value) + ".");
         }
         return protocol;
     }

@@ -66,7 +66,7 @@ final class SaslConfigs {
                 .filter(mechanism -> mechanism.toString().equalsIgnoreCase(value.orElse("")))
                 .findFirst()
                 .orElseThrow(() -> config.error(name + " must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512, but "
-                        + value.map(given -> "was " + given).orElse("defaults to GSSAPI") + "."
+                        + value.map(given -> "was " + ClientConfig.shown(given)).orElse("defaults to GSSAPI") + "."
                         + (value.orElse("").equalsIgnoreCase("OAUTHBEARER")
                                 ? " To send a token that you already have, add --sasl OAUTHBEARER --password-file FILE."
                                 : "")));

@@ -187,14 +187,14 @@ final class TlsConfigs {
             // Reported below, like any other file that cannot be opened.
         }
         boolean isPem = value.contains("-----BEGIN ");
-        throw config.error(name + " must be a readable file, but was " + (isPem ? "PEM text" : value) + ".");
+        throw config.error(name + " must be a readable file, but was " + (isPem ? "PEM text" : ClientConfig.shown(value)) + ".");
     }
 
     /** Returns the config's value in lower case, or "" if it is not set. */
     private String choice(String name, String... allowed) {
         String value = config.get(name).orElse("");
         if (!value.isEmpty() && Stream.of(allowed).noneMatch(value::equalsIgnoreCase)) {
-            throw config.error(name + " must be " + String.join(" or ", allowed) + ", but was " + value + ".");
+            throw config.error(name + " must be " + String.join(" or ", allowed) + ", but was " + ClientConfig.shown(value) + ".");
         }
         return value.toLowerCase(Locale.ROOT);
     }
@@ -207,7 +207,7 @@ final class TlsConfigs {
                 .toList();
         if (!unknown.isEmpty()) {
             throw config.error(
-                    name + " must list names that this JDK supports, but has " + String.join(", ", unknown) + ".");
+                    name + " must list names that this JDK supports, but has " + ClientConfig.shown(String.join(", ", unknown)) + ".");
         }
         return values;
     }
@@ -221,7 +221,7 @@ final class TlsConfigs {
         try {
             return algorithms.get(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw config.error(name + " must be supported by this JDK, but was " + algorithm + ".");
+            throw config.error(name + " must be supported by this JDK, but was " + ClientConfig.shown(algorithm) + ".");
         }
     }
 }

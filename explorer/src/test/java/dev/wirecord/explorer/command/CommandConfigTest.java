@@ -213,6 +213,7 @@ class CommandConfigTest {
                 "security.protocol=TLS | security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was TLS.",
                 "security.providers=x | security.providers is not supported.",
                 "sasl.mechanism= | sasl.mechanism must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512, but defaults to GSSAPI.",
+                "sasl.mechanism=PLAIN\\~ssl.key.password=s3cret | but was PLAINssl.key.password=...",
                 "sasl.mechanism=AWS_MSK_IAM | but was AWS_MSK_IAM.",
                 "sasl.mechanism=OAUTHBEARER | add --sasl OAUTHBEARER --password-file FILE.",
                 "sasl.mechanisms=SCRAM-SHA-256 | only one of sasl.mechanism and sasl.mechanisms may be set.",
