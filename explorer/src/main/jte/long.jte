@@ -3,7 +3,7 @@
 @param LongPage page
 ${Layout.inSite("Explain bytes", "A long message, abridged.", @`
 <h1>Explain bytes</h1>
-<p class="lead">This message is long: the page shows its beginning, its end, and what is wrong in between. <code>wirecord explain --all</code> shows everything.</p>
+<p class="lead">This message is long: the page shows its beginning, its end, and any errors in between. <code>wirecord explain --all</code> shows everything.</p>
 @for(var note : page.notes())
 <p role="status">${note}</p>
 @endfor

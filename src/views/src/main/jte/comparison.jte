@@ -25,7 +25,7 @@
 <h3>${side.heading()}</h3>
 <p class="quiet">Smallest message: ${side.sizes()}.</p>
 @if(side.changes().isEmpty())
-<p>The same fields, written in the same way.</p>
+<p>The fields and their encoding are unchanged.</p>
 @else
 <ul class="changes">
 @for(var change : side.changes())
@@ -41,7 +41,7 @@
 @endfor
 </div>
 <h2>All versions at a glance</h2>
-<p class="lead">● the version has the field, t0 it travels as tagged field 0, ? it may be null, – the version does not have it. Sizes are those of the smallest message in bytes.</p>
+<p class="lead">● present, t0 tagged field with tag 0, ? nullable, – not in this version. Sizes are those of the smallest message, in bytes.</p>
 @for(var matrix : page.matrices())
 <div class="scroll" role="region" aria-label="${matrix.heading()} in all versions" tabindex="0">
 <table class="matrix">
@@ -56,7 +56,7 @@
 </div>
 @endfor
 <details>
-<summary>Every pair</summary>
+<summary>All version pairs</summary>
 <ul class="links">
 @for(var pair : page.pairs())
 <li><a href="#${pair.id()}">v${pair.from()} to v${pair.to()}</a></li>

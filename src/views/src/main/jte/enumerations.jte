@@ -1,13 +1,13 @@
 @import dev.wirecord.explorer.site.EnumerationPage
 @param EnumerationPage page
-@template.layout(title = "Enumerations", description = "What the numbers in Kafka's messages stand for.", content = @`
+@template.layout(title = "Enumerations", description = "The values of the enumerated fields in Kafka's messages.", content = @`
 <h1>Enumerations</h1>
-<p class="lead">Numbers in messages that stand for something, by the fields that hold them. <a href="errors.html">Error codes</a> have a page of their own.</p>
+<p class="lead">The values of each enumeration, and the fields that use it. <a href="errors.html">Error codes</a> are on a separate page.</p>
 @for(var section : page.sections())
 <section class="enumeration" id="${section.id()}">
 <h2>${section.numbers().name()}</h2>
 @if(section.numbers().isBits())
-<p class="quiet">A bit each, counted from 0.</p>
+<p class="quiet">Bit flags, by bit position from 0.</p>
 @endif
 <dl class="numbers">
 @for(var number : section.numbers().names().entrySet())

@@ -2,7 +2,7 @@
 @param ErrorPage page
 @template.layout(title = "Error codes", description = "What the error codes in Kafka's responses mean.", content = @`
 <h1>Error codes</h1>
-<p class="lead">What a number in an error code field of a response means, and which exception of Kafka's Java clients it is. Clients try again after a retriable error.</p>
+<p class="lead">The error codes in responses, with their meaning and the corresponding exception in Kafka's Java clients. Clients retry after a retriable error.</p>
 <div class="scroll" role="region" aria-label="Error codes" tabindex="0">
 <table class="list errors">
 <thead><tr><th scope="col" class="number">Code</th><th scope="col">Error</th></tr></thead>

@@ -10,16 +10,16 @@
 `, content = @`
 <h1>Explain bytes</h1>
 @if(!live)
-<p class="lead">Paste messages as hex, a dump, a literal or a line of a log, and see what each byte is. The bytes stay in your browser.</p>
+<p class="lead">Paste messages as hex, a dump, a literal or a log line, and see what each byte is. The bytes stay in your browser.</p>
 @if(custom)
 <p>A record key or value starts with a two-byte version. Enter that number as the version, and paste the remaining bytes as the body.</p>
 @endif
-<noscript><p class="failure">This page explains bytes in the browser, with a script, and scripts are off. <code>wirecord serve</code> has the same page without scripts, and <code>wirecord explain</code> explains bytes in a terminal.</p></noscript>
+<noscript><p class="failure">This page needs JavaScript, which is disabled. <code>wirecord serve</code> serves the same page without JavaScript, and <code>wirecord explain</code> explains bytes in a terminal.</p></noscript>
 @elseif(page.views().isEmpty())
-<p class="lead">Paste messages as hex, a dump, a literal or a line of a log, or the JSON of a body, and see what each byte is. Nothing leaves this machine.</p>
+<p class="lead">Paste messages as hex, a dump, a literal or a log line, or the JSON of a body, and see what each byte is. Nothing leaves this machine.</p>
 @endif
 <details class="again" open="${page.views().isEmpty()}" hidden="${!live}">
-<summary>${page.views().isEmpty() ? "Your message" : "Change it, or explain another"}</summary>
+<summary>${page.views().isEmpty() ? "Your message" : "Change the input"}</summary>
 <form class="ask" method="post" action="${live ? "explain.html" : null}" enctype="${live ? "multipart/form-data" : null}" id="${live ? null : "ask"}">
 <div>
 <label for="input">${live ? "Bytes or JSON" : "Bytes"}</label>
@@ -27,7 +27,7 @@
 ${page.input()}</textarea>
 </div>
 <div>
-<label for="file">${live ? "Or a file with bytes, hex or JSON" : "Or a file, here or dropped on the page"}</label>
+<label for="file">${live ? "Or a file with bytes, hex or JSON" : "Or choose a file, or drop one on the page"}</label>
 <input type="file" id="file" name="file">
 </div>
 @if(!page.error().isEmpty())
@@ -38,7 +38,7 @@ ${page.input()}</textarea>
 <label for="message">Message</label>
 <select id="message" name="message">
 @if(!custom || !page.requests().isEmpty())
-<option value="" selected="${page.message().isEmpty()}">A request, as its header says</option>
+<option value="" selected="${page.message().isEmpty()}">Request, detected from header</option>
 <optgroup label="Requests">
 @for(var name : page.requests())
 <option selected="${name.equals(page.message())}">${name}</option>
@@ -65,7 +65,7 @@ ${page.input()}</textarea>
 <label for="frame">The bytes are</label>
 <select id="frame" name="frame">
 <option value="yes" selected="${page.frame()}">size, header and body</option>
-<option value="no" selected="${!page.frame()}">the body alone</option>
+<option value="no" selected="${!page.frame()}">the body only</option>
 </select>
 </div>
 </div>

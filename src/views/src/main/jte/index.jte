@@ -29,7 +29,7 @@
 </div>
 @endif
 @if(!page.retired().isEmpty())
-<p class="quiet">Keys without versions any more: @for(var api : gg.jte.support.ForSupport.of(page.retired()))${api.get().apiKey()} ${api.get().name()}${api.isLast() ? "." : ", "}@endfor</p>
+<p class="quiet">Retired API keys, with no supported versions: @for(var api : gg.jte.support.ForSupport.of(page.retired()))${api.get().apiKey()} ${api.get().name()}${api.isLast() ? "." : ", "}@endfor</p>
 @endif
 @if(!page.others().isEmpty())
 <div class="scroll" role="region" aria-labelledby="others" tabindex="0">

@@ -32,8 +32,8 @@
 <div role="row"><span role="rowheader">${row.label()}</span>@for(var cell : ForSupport.of(row.cells()))@if(cell.getIndex() == 8)<span class="half"><span role="rowheader" aria-hidden="true"> ${row.halfLabel()}</span>@endif <span role="gridcell" class="${cell.get().styles()}" id="${cell.get().id()}">${cell.get().hex()}</span>@endfor@if(row.cells().size() > 8)</span>@endif@for(int i = row.cells().size(); i < 16; i++)<i></i>@endfor<span class="ascii" aria-hidden="true"> |${row.text()}|</span></div>
 @endfor
 </div>
-<aside class="inspector" aria-label="${message.heading()}: the part you point at" hidden>
-<p class="hint">Point at a byte, a row or a line of the schema: here it says what it is, and why it is there. Arrow keys move, Enter pins, Escape releases.</p>
+<aside class="inspector" aria-label="${message.heading()}: selected part" hidden>
+<p class="hint">Point at a byte, a row or a line of the schema: this panel describes it and its encoding. Arrow keys move, Enter pins, Escape unpins.</p>
 <div class="detail" role="status"></div>
 </aside>
 </div>
@@ -46,7 +46,7 @@
 </div>
 @if(!message.schema().isEmpty())
 <h3 id="${id}-schema">Schema</h3>
-<p class="quiet">As Kafka writes message schemas, in JSON with comments. Fields that version ${message.version()} lacks are struck out.</p>
+<p class="quiet">In Kafka's message schema format, JSON with comments. Fields that version ${message.version()} lacks are struck out.</p>
 <div class="schema code" role="list" aria-labelledby="${id}-schema">
 @for(var row : message.schema())
 <div role="listitem" class="d${row.depth()}@if(row.comment()) comment@endif@if(row.absent()) absent@endif" data-field="${row.field().isEmpty() ? null : row.field()}">@template.prose(text = row.text())@if(row.absent() && row.first()) <span class="tag">not in v${message.version()}</span>@endif</div>
@@ -56,7 +56,7 @@
 </div>
 </div>
 <details class="reasons">
-<summary>Why every part is there</summary>
+<summary>How each part is encoded</summary>
 <ol>
 @for(var part : ForSupport.of(message.parts()))
 <li id="${id}-part-${part.getIndex()}"><p class="what"><b>${part.get().name()}</b> <code>${part.get().type()}</code></p>

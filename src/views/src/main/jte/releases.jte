@@ -1,8 +1,8 @@
 @import dev.wirecord.explorer.site.ReleasePage
 @param ReleasePage page
-@template.layout(title = "APIs by release", description = "Which versions of each API every release of Kafka speaks.", content = @`
+@template.layout(title = "APIs by release", description = "The API versions that each Kafka release supports.", content = @`
 <h1>APIs by release</h1>
-<p class="lead">The versions that brokers and controllers of each release of Kafka speak. Bold ones differ from the release before. ${"*"} marks versions of which some are unstable: a broker offers those only when it is configured to.</p>
+<p class="lead">The API versions that the brokers and controllers of each Kafka release support. Bold ranges differ from the previous release. ${"*"} marks a range with unstable versions, which a broker advertises only if it is configured to.</p>
 <div class="scroll" role="region" aria-label="Versions by release" tabindex="0">
 <table class="matrix releases">
 <thead><tr><th scope="col">API</th>@for(var release : page.releases())<th scope="col">${release}</th>@endfor</tr></thead>

@@ -2,12 +2,12 @@
 @param SearchPage page
 @param boolean live
 @param boolean custom = false
-@template.layout(custom = custom, title = "Search", description = custom ? "Find messages and fields by words." : "Find APIs, fields, errors and proposals by words.", content = @`
+@template.layout(custom = custom, title = "Search", description = custom ? "Search messages and fields." : "Search APIs, fields, errors and KIPs.", content = @`
 <h1>Search</h1>
 <form class="search" id="search" action="search.html" hidden="${!live}" data-answered="${page.query().isBlank() ? null : "yes"}">
 <label for="query">Find ${custom ? "messages and fields" : "APIs, fields, errors and KIPs"} by words in their names</label>
 <input type="search" id="query" name="q" value="${page.query()}" autocomplete="off" spellcheck="false" aria-describedby="found" aria-keyshortcuts="/">
-<p id="found" role="status" data-thing="result">@if(page.isEmpty())Nothing has such a name.@endif</p>
+<p id="found" role="status" data-thing="result">@if(page.isEmpty())No results.@endif</p>
 </form>
 @if(!page.messages().isEmpty())
 !{var hasKeys = !custom || page.messages().stream().anyMatch(each -> !each.key().isEmpty());}
@@ -46,7 +46,7 @@
 @if(!page.proposals().isEmpty())
 <table class="list results">
 <caption>Kafka Improvement Proposals</caption>
-<thead><tr><th scope="col">Name</th><th scope="col">What schemas say of it</th></tr></thead>
+<thead><tr><th scope="col">Name</th><th scope="col">Mentions in schemas</th></tr></thead>
 <tbody>
 @for(var proposal : page.proposals())
 <tr class="entry" data-prose><th scope="row"><a href="${proposal.address()}">${proposal.name()}</a></th><td><ul class="places">@for(var place : proposal.places())<li><a href="${place.link()}">${place.message()}</a> <span>${place.text()}</span></li>@endfor</ul></td></tr>

@@ -22,7 +22,7 @@
 </dl>
 @template.legend(legend = page.legend())
 <nav class="jump" aria-label="Messages">
-<p>With values: @for(var message : page.examples())<a href="#${message.id()}">${message.heading()}</a> @endfor</p>
+<p>Example values: @for(var message : page.examples())<a href="#${message.id()}">${message.heading()}</a> @endfor</p>
 <p>All zeros: @for(var message : page.smallest())<a href="#${message.id()}">${message.heading()}</a> @endfor</p>
 </nav>
 @for(var message : page.examples())

@@ -177,7 +177,7 @@ class WriteErrorsTest {
 
     @Test
     void valuesThatNoVersionHas() {
-        String tooLong = ": a string of 40000 bytes is longer than Kafka's 32767";
+        String tooLong = ": string length 40000 exceeds the limit of 32767 bytes";
         String tooLarge = ": a uint16 must be from 0 to 65535, but was 65536";
         for (int version = 0; version <= 3; version++) {
             assertInvalid("hostIsTooLong", version, "brokers[1].host", ", brokers[1].host" + tooLong);
@@ -203,7 +203,7 @@ class WriteErrorsTest {
                 "leadersOwnersNameIsTooLong",
                 3,
                 "leader.owner.name",
-                ", leader.owner.name: a string of 32768 bytes is longer than Kafka's 32767");
+                ", leader.owner.name: string length 32768 exceeds the limit of 32767 bytes");
         assertInvalid(
                 "othersHoldAKnownTag",
                 3,

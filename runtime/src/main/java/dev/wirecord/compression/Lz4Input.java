@@ -59,7 +59,7 @@ final class Lz4Input extends BlockInput {
                 || (descriptor & Lz4Frame.RESERVED_DESCRIPTOR) != 0
                 || number < Lz4Frame.BLOCK_64_KIB) {
             throw new IOException(
-                    String.format(Locale.ROOT, "a frame with flags %02x %02x", flags & 0xff, descriptor & 0xff));
+                    String.format(Locale.ROOT, "unsupported frame flags %02x %02x", flags & 0xff, descriptor & 0xff));
         }
         return Lz4Frame.blockSize(number);
     }
@@ -97,7 +97,7 @@ final class Lz4Input extends BlockInput {
         try {
             return decompressor.decompress(bytes, at, length, target, offset, most);
         } catch (LZ4Exception e) {
-            throw new IOException("a block that is not LZ4", e);
+            throw new IOException("invalid LZ4 block", e);
         }
     }
 }

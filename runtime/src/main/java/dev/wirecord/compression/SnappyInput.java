@@ -31,7 +31,7 @@ final class SnappyInput extends BlockInput {
         }
         length = framed ? BigEndian.getInt(bytes, take(Integer.BYTES)) : left();
         if (length <= 0) {
-            throw new IOException("a block of " + length + " bytes");
+            throw new IOException("invalid block size " + length);
         }
         at = take(length);
         return decompressedSize(at, length);
@@ -60,11 +60,11 @@ final class SnappyInput extends BlockInput {
             size |= (bytes[at + i] & 0x7fL) << 7 * i;
             if (bytes[at + i] >= 0) {
                 if (size > (long) length * HIGHEST_RATIO) {
-                    throw new IOException("a block of " + length + " bytes that claims to become " + size);
+                    throw new IOException("invalid uncompressed size " + size + " for a block of " + length + " bytes");
                 }
                 return (int) size;
             }
         }
-        throw new IOException("a block without a length");
+        throw new IOException("invalid block: no uncompressed size");
     }
 }

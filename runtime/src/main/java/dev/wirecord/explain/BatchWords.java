@@ -44,7 +44,7 @@ final class BatchWords {
     private static String compression(RecordBatch batch) {
         try {
             Compression compression = batch.compression();
-            return compression == Compression.NONE ? "not compressed" : compression.kafkaName();
+            return compression == Compression.NONE ? "uncompressed" : compression.kafkaName();
         } catch (CorruptBatchException e) {
             return "unknown compression";
         }

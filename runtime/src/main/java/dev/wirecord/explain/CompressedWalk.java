@@ -37,7 +37,7 @@ final class CompressedWalk {
         try {
             String compression = batch.compression().kafkaName();
             tree.meaning(compression);
-            tree.current().note = "what they decompress to is below, with offsets of its own";
+            tree.current().note = "decompressed below, with separate byte offsets";
             decompressed(batch.decompressed(), compression, in, inside);
         } catch (CorruptBatchException e) {
             insides.budget().spendOnFailure();
@@ -52,7 +52,7 @@ final class CompressedWalk {
         Insides around = insides.decompressed(plain);
         Place place = tree.current().place;
         TreeBuilder target = new TreeBuilder(around, place.parent());
-        String note = "offsets count from the first byte that " + compression + " decompresses to";
+        String note = "byte offsets are relative to the data decompressed with " + compression;
         OpenNode root = target.section(NodeKind.PART, place.name(), "[]Record", note, 0);
         root.name = "decompressed";
         int end = plain.remaining();
@@ -61,8 +61,8 @@ final class CompressedWalk {
         } catch (MalformedMessageException e) {
             Failure failure = target.fail(root, e, end);
             target.remember(failure);
-            tree.mark(in.malformed(
-                    "byte 0x" + HexDigits.place(e.offset()) + " of what it decompresses to: " + e.reason()));
+            tree.mark(
+                    in.malformed("byte 0x" + HexDigits.place(e.offset()) + " of the decompressed data: " + e.reason()));
         }
         target.end(end);
         tree.current().decompressed = new MessageTree(target.root(), plain, null, 0, target.failure());

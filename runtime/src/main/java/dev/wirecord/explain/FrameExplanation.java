@@ -109,7 +109,8 @@ final class FrameExplanation {
             throw in.malformed(retirement(entry.get()));
         }
         if (!versions.contains(version)) {
-            throw in.malformed("version " + version + " of " + entry.get().name() + ", which has versions " + versions);
+            throw in.malformed("unsupported version " + version + " of "
+                    + entry.get().name() + "; supported versions are " + versions);
         }
     }
 
@@ -167,7 +168,9 @@ final class FrameExplanation {
         int size = in.readInt32();
         FrameBytes.requireSize(size, limits, in.offset(), in.remaining());
         tree.value(size, LengthPrefix.NONE, size);
-        Failure failure = size > in.remaining() ? tree.mark(in.malformed("a frame of " + size + " bytes")) : null;
+        Failure failure = size > in.remaining()
+                ? tree.mark(in.malformed("frame size " + size + " exceeds the remaining bytes"))
+                : null;
         tree.end(in.offset());
         tree.end(in.offset());
         return failure;

@@ -15,7 +15,7 @@ final class HeaderWalk {
     private record Part(String name, ScalarType type, String note) {}
 
     private static final Part CRC = new Part("crc", ScalarType.UINT32, "");
-    private static final Part MAGIC = new Part("magic", ScalarType.INT8, "format of the batch");
+    private static final Part MAGIC = new Part("magic", ScalarType.INT8, "record format version");
 
     /** In format 2, the record batch of KIP-98. */
     private static final List<Part> BATCH = List.of(
@@ -25,23 +25,22 @@ final class HeaderWalk {
             MAGIC,
             CRC,
             new Part("attributes", ScalarType.INT16, "compression, timestamp type and other flags"),
-            new Part("lastOffsetDelta", ScalarType.INT32, "last offset of the batch, counted from baseOffset"),
-            new Part("baseTimestamp", ScalarType.INT64, "time that the timestamps of the records are counted from"),
-            new Part("maxTimestamp", ScalarType.INT64, "largest timestamp of the records, or time of the append"),
+            new Part("lastOffsetDelta", ScalarType.INT32, "last offset of the batch, relative to baseOffset"),
+            new Part("baseTimestamp", ScalarType.INT64, "base of the timestamp deltas of the records"),
+            new Part("maxTimestamp", ScalarType.INT64, "largest record timestamp, or the log append time"),
             new Part("producerId", ScalarType.INT64, "id of an idempotent or transactional producer, or -1"),
             new Part("producerEpoch", ScalarType.INT16, "epoch of the producer id, or -1"),
             new Part("baseSequence", ScalarType.INT32, "sequence number of the first record, or -1"),
             new Part("recordsCount", ScalarType.INT32, "number of records"));
 
     private static final List<Part> MESSAGE_0 = List.of(
-            new Part("offset", ScalarType.INT64, "offset of the message; of compressed ones, of the last"),
+            new Part("offset", ScalarType.INT64, "message offset; if compressed, that of the last inner message"),
             new Part("messageSize", ScalarType.INT32, "number of bytes that follow"),
             CRC,
             MAGIC,
             new Part("attributes", ScalarType.INT8, "compression and other flags"));
 
-    private static final Part TIMESTAMP =
-            new Part("timestamp", ScalarType.INT64, "when the message was created or appended");
+    private static final Part TIMESTAMP = new Part("timestamp", ScalarType.INT64, "create time or log append time");
 
     private final TreeBuilder tree;
     private final List<Part> parts;

@@ -20,7 +20,7 @@ final class HeadersWalk {
         parts.begin("headers", "[]Header", "");
         int count = in.readVarint();
         if (count < 0) {
-            throw in.malformed(count + " headers");
+            throw in.malformed("invalid header count " + count);
         }
         tree.current().text = ValueText.elements(count, LengthPrefix.VARINT, count);
         for (int i = 0; i < count; i++) {

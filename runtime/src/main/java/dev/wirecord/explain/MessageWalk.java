@@ -56,7 +56,7 @@ final class MessageWalk {
         new KeyValueWalk(insides, tree, contents, LengthPrefix.INT32).key(in);
         ByteBuffer data = new PartReader(in, tree).beginBytes("value", LengthPrefix.INT32);
         if (data == null) {
-            throw in.malformed("a compressed batch whose value is null");
+            throw in.malformed("the value of a compressed batch must not be null");
         }
         new CompressedWalk(insides, tree)
                 .run(

@@ -65,10 +65,10 @@ record NestedMessage(MessageSchema schema, int version, Prefix prefix) {
         switch (prefix) {
             case NONE -> {}
             case VERSION -> parts.int16("version", "version of the message that follows");
-            case TYPE -> parts.int16("type", "type of the record");
+            case TYPE -> parts.int16("type", "record type");
             case FRAME -> {
-                parts.unsignedVarint("frameVersion", "version of the numbers before the message");
-                parts.unsignedVarint("type", "type of the record");
+                parts.unsignedVarint("frameVersion", "version of the metadata record framing");
+                parts.unsignedVarint("type", "record type");
                 parts.unsignedVarint("version", "version of the message that follows");
             }
         }

@@ -78,7 +78,7 @@ final class PartReader {
         begin(name, "string", note);
         int length = in.readVarint();
         if (length < 0) {
-            throw in.malformed("a " + name + " of " + length + " bytes");
+            throw in.malformed("invalid " + name + " length " + length);
         }
         requireLength(name, length);
         tree.value(new String(in.readByteArray(length), StandardCharsets.UTF_8), LengthPrefix.VARINT, length);
@@ -88,7 +88,7 @@ final class PartReader {
     /** Shows what is left, if anything is. */
     void ignored() {
         if (in.remaining() > 0) {
-            begin("ignored", "bytes", "readers do not look at them");
+            begin("ignored", "bytes", "ignored by readers");
             value(in.readByteBuffer(in.remaining()));
             end();
         }
@@ -96,7 +96,7 @@ final class PartReader {
 
     private void requireLength(String name, int length) {
         if (length > in.remaining()) {
-            throw in.malformed("a " + name + " of " + length + " bytes");
+            throw in.malformed(name + " length " + length + " exceeds the remaining bytes");
         }
     }
 

@@ -61,10 +61,10 @@ final class RecordWalk {
     /** Reads what follows the length, and returns what there is to say of it. */
     private String body(ByteReader body, boolean control) {
         PartReader parts = new PartReader(body, tree);
-        parts.beginScalar("attributes", ScalarType.INT8, "not used by any format");
+        parts.beginScalar("attributes", ScalarType.INT8, "unused in all record formats");
         parts.end();
-        parts.varlong("timestampDelta", "timestamp, counted from that of the batch");
-        parts.varint("offsetDelta", "offset, counted from that of the batch");
+        parts.varlong("timestampDelta", "timestamp, relative to baseTimestamp");
+        parts.varint("offsetDelta", "offset, relative to baseOffset");
         KeyValueWalk content = new KeyValueWalk(insides, tree, contents, LengthPrefix.VARINT);
         content.key(body);
         content.value(body);

@@ -61,12 +61,12 @@ final class TreeBuilder implements WalkVisitor {
         if (kind == NodeKind.TAG_SECTION) {
             current.note = "number of tagged fields in " + words.place();
         } else if (kind == NodeKind.TAG) {
-            current.note = "number of the tagged field";
+            current.note = "tag of the tagged field";
         } else if (kind == NodeKind.SIZE) {
-            current.note = "number of bytes of the tagged field";
+            current.note = "size of the tagged field in bytes";
         } else if (kind == NodeKind.UNKNOWN_TAGGED_FIELD) {
             current.name = "tag " + name;
-            current.note = "a tagged field that the schema does not know";
+            current.note = "unknown tagged field";
         } else if (field != null && (kind == NodeKind.TAGGED_FIELD || kind.isFieldItself())) {
             current.name = words.name(field);
             current.note = kind == NodeKind.TAGGED_FIELD ? "" : words.note(field);

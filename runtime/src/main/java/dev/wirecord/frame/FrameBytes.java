@@ -45,7 +45,7 @@ public final class FrameBytes {
         if (size < 0 || size > limits.maxFrameBytes()) {
             String reason = size < 0
                     ? "frame size must not be negative, but was " + size
-                    : "a frame of " + size + " bytes, more than the limit of " + limits.maxFrameBytes();
+                    : "frame size " + size + " exceeds the limit of " + limits.maxFrameBytes();
             throw new MalformedMessageException(reason, (int) Math.min(offset, Integer.MAX_VALUE), remaining);
         }
     }

@@ -347,7 +347,8 @@ public final class Frames {
         int size = frame.getInt(frame.position());
         FrameBytes.requireSize(size, limits, SIZE_PREFIX, present);
         if (size > present) {
-            throw new MalformedMessageException("a frame of " + size + " bytes", SIZE_PREFIX, present);
+            throw new MalformedMessageException(
+                    "frame size " + size + " exceeds the remaining bytes", SIZE_PREFIX, present);
         }
         return frame.limit(frame.position() + SIZE_PREFIX + size);
     }

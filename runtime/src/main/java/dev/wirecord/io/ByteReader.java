@@ -146,7 +146,7 @@ public final class ByteReader {
     /** Moves past {@code length} bytes, and returns this reader. */
     public ByteReader skip(int length) {
         if (length < 0) {
-            throw malformed("a skip of " + length + " bytes");
+            throw malformed("length to skip must not be negative, but was " + length);
         }
         require(length, length + " bytes").take(length);
         return this;
@@ -316,7 +316,7 @@ public final class ByteReader {
     public int readTaggedFieldCount() {
         int count = readUnsignedVarint();
         if (count < 0 || count > remaining()) {
-            throw malformed("a tag section of " + Integer.toUnsignedString(count) + " fields");
+            throw malformed("tagged field count " + Integer.toUnsignedString(count) + " exceeds the remaining bytes");
         }
         return in.requireTaggedFieldCount(count);
     }
@@ -335,7 +335,7 @@ public final class ByteReader {
     public int readTaggedFieldEndOffset() {
         int size = readUnsignedVarint();
         if (isStrict() && (size < 0 || size > remaining())) {
-            throw malformed("a tagged field of " + Integer.toUnsignedString(size) + " bytes");
+            throw malformed("tagged field size " + Integer.toUnsignedString(size) + " exceeds the remaining bytes");
         }
         return offset() + size;
     }

@@ -406,7 +406,7 @@ public final class ByteWriter extends Output {
 
     private void grow(long needed) {
         if (needed > MAX_CAPACITY) {
-            throw InvalidValueException.of("a message of more than " + MAX_CAPACITY + " bytes");
+            throw InvalidValueException.of("message size exceeds the limit of " + MAX_CAPACITY + " bytes");
         }
         long doubled = Math.max(needed, Math.max(DEFAULT_CAPACITY, 2L * buffer.length));
         buffer = Arrays.copyOf(buffer, (int) Math.min(MAX_CAPACITY, doubled));

@@ -145,9 +145,16 @@ public final class Input extends NumberInput {
     /** Moves past a string of at least one byte, and returns where it begins. */
     int takeString(int length) {
         if (length > ByteWriter.MAX_STRING_BYTES || length > limit - position) {
-            throw malformed("a string of " + length + " bytes");
+            throw stringTooLong(length);
         }
         return take(length);
+    }
+
+    private MalformedMessageException stringTooLong(int length) {
+        return malformed("string length " + length + " exceeds the "
+                + (length > ByteWriter.MAX_STRING_BYTES
+                        ? "limit of " + ByteWriter.MAX_STRING_BYTES
+                        : "remaining bytes"));
     }
 
     /** A string that is not UTF-8, where the profile takes it. Each part that is none becomes U+FFFD. */
@@ -181,7 +188,7 @@ public final class Input extends NumberInput {
 
     private int boundedByBytes(int length) {
         if (length > limit - position) {
-            throw malformed(length + " bytes");
+            throw malformed("bytes length " + length + " exceeds the remaining bytes");
         }
         return length;
     }
@@ -276,11 +283,10 @@ public final class Input extends NumberInput {
 
     private MalformedMessageException tooManyElements(int length, int elementSize) {
         if (length > limits.maxArrayElements()) {
-            return malformed(
-                    "an array of " + length + " elements, more than the limit of " + limits.maxArrayElements());
+            return malformed("array length " + length + " exceeds the limit of " + limits.maxArrayElements());
         }
-        return malformed("an array of " + length + " elements"
-                + (length > remaining() ? "" : " of at least " + elementSize + " bytes"));
+        return malformed("array length " + length + " exceeds the remaining bytes"
+                + (length > remaining() ? "" : ", at " + elementSize + " bytes or more per element"));
     }
 
     private int requireLength(int length, String what) {
@@ -332,7 +338,7 @@ public final class Input extends NumberInput {
     /** Refuses more tagged fields than the limit. */
     int requireTaggedFieldCount(int count) {
         if (count < 0 || count > limits.maxTaggedFields()) {
-            throw malformed("a tag section of " + Integer.toUnsignedString(count) + " fields, more than the limit of "
+            throw malformed("tagged field count " + Integer.toUnsignedString(count) + " exceeds the limit of "
                     + limits.maxTaggedFields());
         }
         return count;
@@ -358,10 +364,13 @@ public final class Input extends NumberInput {
     private int longTag(int previous) {
         int tag = readUnsignedVarint();
         if (strict && tag < 0) {
-            throw malformed("tag " + Integer.toUnsignedString(tag) + " of more than 31 bits");
+            throw malformed("tag " + Integer.toUnsignedString(tag) + " exceeds 31 bits");
         }
         if (strict && tag <= previous) {
-            throw malformed("tag " + tag + (tag == previous ? " twice" : " after tag " + previous));
+            throw malformed(
+                    tag == previous
+                            ? "duplicate tag " + tag
+                            : "tags must ascend, but tag " + tag + " follows tag " + previous);
         }
         return tag;
     }
@@ -387,7 +396,7 @@ public final class Input extends NumberInput {
 
     /** The error for a tag that the struct knows, but not in this version. */
     public MalformedMessageException tagNotInVersion(int tag, String versions) {
-        return malformed("tag " + tag + ", which only versions " + versions + " have");
+        return malformed("tag " + tag + " is only valid in versions " + versions);
     }
 
     /** Reads a tag section of which no field is known, and keeps the fields. */
@@ -422,7 +431,7 @@ public final class Input extends NumberInput {
     private int unknownFieldSize(int endIndex) {
         int size = endIndex - position;
         if (size < 0 || size > limit - position) {
-            throw malformed("a tagged field of " + Integer.toUnsignedString(size) + " bytes");
+            throw malformed("tagged field size " + Integer.toUnsignedString(size) + " exceeds the remaining bytes");
         }
         return size;
     }

@@ -185,12 +185,12 @@ public abstract sealed class NumberInput permits Input {
                 return value;
             }
         }
-        throw malformed("a varint of more than five bytes");
+        throw malformed("varint is longer than 5 bytes");
     }
 
     private void requireCanonical(int last, int shift) {
         if (strict && (last == 0 || (shift == 28 && last > 0x0f))) {
-            throw malformed(last == 0 ? "a varint padded with zeros" : "a varint of more than 32 bits");
+            throw malformed(last == 0 ? "varint is padded with zeros" : "varint exceeds 32 bits");
         }
     }
 
@@ -211,12 +211,12 @@ public abstract sealed class NumberInput permits Input {
                 return bits >>> 1 ^ -(bits & 1);
             }
         }
-        throw malformed("a varlong of more than ten bytes");
+        throw malformed("varlong is longer than 10 bytes");
     }
 
     private void requireCanonicalLong(int last, int shift) {
         if (strict && shift > 0 && (last == 0 || (shift == 63 && last > 1))) {
-            throw malformed(last == 0 ? "a varlong padded with zeros" : "a varlong of more than 64 bits");
+            throw malformed(last == 0 ? "varlong is padded with zeros" : "varlong exceeds 64 bits");
         }
     }
 

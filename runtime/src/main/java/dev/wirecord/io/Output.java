@@ -339,7 +339,7 @@ public abstract sealed class Output permits ByteWriter {
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > MAX_STRING_BYTES) {
             throw InvalidValueException.of(
-                    "a string of " + utf8.length + " bytes is longer than Kafka's " + MAX_STRING_BYTES);
+                    "string length " + utf8.length + " exceeds the limit of " + MAX_STRING_BYTES + " bytes");
         }
         if (utf8.length > value.length()) {
             expectsNonAscii = true;

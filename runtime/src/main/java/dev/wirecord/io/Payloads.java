@@ -33,7 +33,7 @@ final class Payloads {
     void add(int index, Records payload) {
         int rest = left - payload.sizeInBytes();
         if (rest < index) {
-            throw new InvalidValueException("a message of more than " + Output.MAX_CAPACITY + " bytes");
+            throw new InvalidValueException("message size exceeds the limit of " + Output.MAX_CAPACITY + " bytes");
         }
         if (count == views.length) {
             grow();

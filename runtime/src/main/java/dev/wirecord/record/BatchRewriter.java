@@ -94,7 +94,7 @@ final class BatchRewriter {
             int index = 0;
             for (RecordBatch message : Records.of(messages.bytes(), messages.from(), messages.to() - messages.from())) {
                 if (!message.isChecksumValid()) {
-                    throw batch.corrupt("the checksum of the inner message does not match its bytes", index);
+                    throw batch.corrupt("checksum mismatch in the inner message", index);
                 }
                 index++;
             }

@@ -225,20 +225,19 @@ abstract sealed class BatchSettings permits RecordBatchBuilder {
     private void requireProducer() {
         if (producerId < 0) {
             if (endsTransaction) {
-                throw new InvalidValueException(
-                        "the end of a transaction without a producer id: set the id and epoch of"
-                                + " the producer whose transaction ends, with producer(id, epoch, -1)");
+                throw new InvalidValueException("a transaction marker requires a producer id: set the id and epoch of"
+                        + " the producer whose transaction ends, with producer(id, epoch, -1)");
             }
             if (transactional) {
-                throw new InvalidValueException("a transactional batch without a producer id");
+                throw new InvalidValueException("a transactional batch requires a producer id");
             }
             return;
         }
         if (producerEpoch < 0) {
-            throw new InvalidValueException("producer id " + producerId + " without an epoch");
+            throw new InvalidValueException("producer id " + producerId + " requires a producer epoch");
         }
         if (baseSequence < 0 && !isControl()) {
-            throw new InvalidValueException("producer id " + producerId + " without a sequence number");
+            throw new InvalidValueException("producer id " + producerId + " requires a base sequence");
         }
     }
 

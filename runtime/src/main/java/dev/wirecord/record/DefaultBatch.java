@@ -127,7 +127,7 @@ sealed class DefaultBatch extends RecordBatch permits BufferBatch {
             throw corrupt("invalid record count " + count, -1);
         }
         if (lastDelta > 0 && baseOffset() > Long.MAX_VALUE - lastDelta) {
-            throw corrupt("offsets of more than 63 bits", -1);
+            throw corrupt("the last offset exceeds 63 bits", -1);
         }
     }
 

@@ -29,7 +29,7 @@ final class HeaderSection {
         int at = Zigzag.endOfInt(bytes, index);
         int count = Zigzag.readInt(bytes, index, at);
         if (count < 0 || count > (end - at) / SMALLEST_HEADER) {
-            throw new NumberFormatException(count + " headers");
+            throw new NumberFormatException("invalid header count " + count);
         }
         for (int i = 0; i < count; i++) {
             at = skipBytes(bytes, at, end, 0, "header name");
@@ -42,7 +42,10 @@ final class HeaderSection {
         int at = Zigzag.endOfInt(bytes, index);
         int length = Zigzag.readInt(bytes, index, at);
         if (length < least || length > end - at) {
-            throw new NumberFormatException("a " + what + " of " + length + " bytes");
+            throw new NumberFormatException(
+                    length < 0
+                            ? "invalid " + what + " length " + length
+                            : what + " length " + length + " exceeds the remaining bytes");
         }
         return at + Math.max(length, 0);
     }

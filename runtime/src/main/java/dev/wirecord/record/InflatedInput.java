@@ -114,13 +114,12 @@ final class InflatedInput {
         // One byte more than allowed is asked for, to see whether it is there.
         int read = in.read(target, at, Math.min(target.length - at, max - total + 1));
         if (read > max - total) {
-            throw new IOException("more than " + max + " bytes when decompressed, which is the limit");
+            throw new IOException("decompressed size exceeds the limit of " + max + " bytes");
         }
         total += Math.max(read, 0);
         if (!batch.budget.spend(batch, total)) {
-            throw new IOException(
-                    "more than " + batch.budget.most()
-                            + " bytes when all batches up to this one are decompressed, which is the limit for a records field");
+            throw new IOException("decompressed size of all batches up to this one exceeds the limit of "
+                    + batch.budget.most() + " bytes for a records field");
         }
         return read;
     }

@@ -23,7 +23,7 @@ record LegacyMessage(long timestamp, int keyStart, int keyLength, int valueStart
         int keyLength = BigEndian.getInt(bytes, lengths);
         int keyStart = lengths + Integer.BYTES;
         if (keyLength > end - keyStart - Integer.BYTES) {
-            throw new NumberFormatException("a key of " + keyLength + " bytes");
+            throw new NumberFormatException("key length " + keyLength + " exceeds the remaining bytes");
         }
         int keyEnd = keyStart + Math.max(keyLength, 0);
         int valueLength = BigEndian.getInt(bytes, keyEnd);

@@ -38,7 +38,7 @@ final class LegacyMessages {
             end = end(batch, inner, end, count++);
         }
         if (count == 0) {
-            throw batch.corrupt("a compressed batch without a record", -1);
+            throw batch.corrupt("a compressed batch must have at least one record", -1);
         }
         return new LegacyMessages(batch, inner, 0, end, count, reference(batch, inner, last));
     }
@@ -57,7 +57,7 @@ final class LegacyMessages {
             throw batch.corrupt(e.getMessage(), -1);
         }
         if (wrapper.valueLength() < 0) {
-            throw batch.corrupt("a compressed batch whose value is null", -1);
+            throw batch.corrupt("the value of a compressed batch must not be null", -1);
         }
         return InflatedInput.all(batch, compression, wrapper.valueStart(), wrapper.valueLength());
     }
@@ -72,17 +72,17 @@ final class LegacyMessages {
     private static int end(LegacyBatch batch, byte[] inner, int at, int index) {
         int size = BigEndian.getInt(inner, at + BatchHeader.LENGTH);
         if (size < LegacyBatch.OVERHEAD_V0) {
-            throw batch.corrupt("a message of " + size + " bytes", index);
+            throw batch.corrupt("inner message size " + size + " is below the minimum", index);
         }
         int magic = inner[at + BatchHeader.MAGIC];
         if (magic < 0 || magic > 1) {
             throw batch.corrupt("inner message magic must be 0 or 1, but was " + magic, index);
         }
         if (size < BatchHeader.smallestSize(magic) - BatchHeader.PREFIX_SIZE) {
-            throw batch.corrupt("a message of " + size + " bytes", index);
+            throw batch.corrupt("inner message size " + size + " is below the minimum", index);
         }
         if ((inner[at + LegacyBatch.ATTRIBUTES] & BatchHeader.COMPRESSION_MASK) != 0) {
-            throw batch.corrupt("a compressed message in a compressed batch", index);
+            throw batch.corrupt("an inner message must not be compressed", index);
         }
         return at + BatchHeader.PREFIX_SIZE + size;
     }
@@ -110,7 +110,7 @@ final class LegacyMessages {
         LegacyMessage message = LegacyMessage.read(bytes, at, end, magic);
         long delta = BigEndian.getLong(bytes, at) - reference;
         if (delta != (int) delta) {
-            throw new NumberFormatException("an offset that is " + delta + " from that of the batch");
+            throw new NumberFormatException("offset delta " + delta + " does not fit in an int32");
         }
         finder.set(
                 (int) delta,

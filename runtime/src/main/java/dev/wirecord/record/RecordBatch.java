@@ -84,8 +84,8 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
         Compression compression = Compression.ofAttributes(attributes());
         if (compression == null || (compression == Compression.ZSTD && magic() < 2)) {
             throw corrupt(
-                    "compression " + (attributes() & BatchHeader.COMPRESSION_MASK) + ", which magic " + magic()
-                            + " does not have",
+                    "compression type " + (attributes() & BatchHeader.COMPRESSION_MASK) + " is invalid for magic "
+                            + magic(),
                     -1);
         }
         return compression;

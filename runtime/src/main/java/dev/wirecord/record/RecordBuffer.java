@@ -186,7 +186,7 @@ final class RecordBuffer extends RecordTally {
     }
 
     static InvalidValueException tooLarge() {
-        return new InvalidValueException("a batch of more than " + MAX_CAPACITY + " bytes");
+        return new InvalidValueException("batch size exceeds the limit of " + MAX_CAPACITY + " bytes");
     }
 
     private int put(int at, ByteBuffer source) {

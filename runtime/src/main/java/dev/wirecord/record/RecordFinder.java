@@ -79,7 +79,7 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
             fill(1);
         }
         if (position != limit) {
-            throw new NumberFormatException("the header counts " + count + " records, and bytes follow them");
+            throw new NumberFormatException("record count is " + count + ", but trailing bytes follow the last record");
         }
         close();
     }
@@ -90,7 +90,7 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
             fill(LONGEST_VARINT);
         }
         if (position == limit) {
-            throw new NumberFormatException("the header counts " + count + " records, but there are " + (index + 1));
+            throw new NumberFormatException("record count is " + count + ", but the batch has " + (index + 1));
         }
         int body = Zigzag.endOfInt(buffer, position);
         int length = Zigzag.readInt(buffer, position, body);

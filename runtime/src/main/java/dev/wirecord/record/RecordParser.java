@@ -138,10 +138,10 @@ abstract sealed class RecordParser permits RecordFinder {
     }
 
     private static NumberFormatException tooLong(int length, String what) {
-        return new NumberFormatException("a " + what + " of " + length + " bytes");
+        return new NumberFormatException(what + " length " + length + " exceeds the remaining bytes");
     }
 
     private static NumberFormatException wrongEnd(int found, int claimed) {
-        return new NumberFormatException("its length field is " + claimed + ", but it has " + found + " bytes");
+        return new NumberFormatException("record length is " + claimed + ", but the record has " + found + " bytes");
     }
 }

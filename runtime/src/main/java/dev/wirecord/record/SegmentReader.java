@@ -112,7 +112,7 @@ public final class SegmentReader implements Closeable {
         }
         boolean isThere = bytes <= size - position;
         if (isThere && bytes > Integer.MAX_VALUE - position) {
-            throw new CorruptBatchException("a batch beyond the 2 GiB that segments may have", position, -1, -1);
+            throw new CorruptBatchException("batch exceeds the segment size limit of 2 GiB", position, -1, -1);
         }
         return isThere;
     }

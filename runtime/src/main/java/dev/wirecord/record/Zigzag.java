@@ -30,7 +30,7 @@ final class Zigzag {
 
     private static int readLongerInt(byte[] bytes, int index, int end) {
         if (end - index > 5) {
-            throw new NumberFormatException("a varint of more than five bytes");
+            throw new NumberFormatException("varint is longer than 5 bytes");
         }
         int bits = 0;
         for (int at = end - 1; at >= index; at--) {
@@ -85,7 +85,7 @@ final class Zigzag {
 
     private static long readLonger(byte[] bytes, int index, int end) {
         if (end - index > 10) {
-            throw new NumberFormatException("a varlong of more than ten bytes");
+            throw new NumberFormatException("varlong is longer than 10 bytes");
         }
         long bits = 0;
         for (int at = end - 1; at >= index; at--) {

@@ -110,7 +110,7 @@ class MessageCodecTest {
         Throwable refusal = assertThrows(InvalidValueException.class, () -> codec.write(out, message, 1));
 
         assertEquals(
-                "PingRequest v1, text: a string of 32768 bytes is longer than Kafka's 32767", refusal.getMessage());
+                "PingRequest v1, text: string length 32768 exceeds the limit of 32767 bytes", refusal.getMessage());
         assertHex("55", out.toByteArray());
     }
 
@@ -180,7 +180,9 @@ class MessageCodecTest {
         MalformedMessageException error =
                 assertThrows(MalformedMessageException.class, () -> codec.at(0).decode(buffer));
 
-        assertEquals("PingRequest v0, text, byte 2: a string of 2 bytes (1 byte left)", error.getMessage());
+        assertEquals(
+                "PingRequest v0, text, byte 2: string length 2 exceeds the remaining bytes (1 byte left)",
+                error.getMessage());
         assertEquals(1, buffer.position());
     }
 

@@ -30,29 +30,29 @@ class BadBytesTest {
     @ParameterizedTest
     @CsvSource({
         "0, guest, 0, expected a varint",
-        "1, guest, 1, a string of 2 bytes",
-        "2, guest, 1, a string of 2 bytes",
+        "1, guest, 1, string length 2 exceeds the remaining bytes",
+        "2, guest, 1, string length 2 exceeds the remaining bytes",
         "3, legs, 3, expected a varint",
-        "4, legs, 4, an array of 2 elements",
-        "6, legs, 4, an array of 2 elements of at least 4 bytes",
-        "11, legs, 4, an array of 2 elements of at least 4 bytes",
+        "4, legs, 4, array length 2 exceeds the remaining bytes",
+        "6, legs, 4, array length 2 exceeds the remaining bytes, at 4 bytes or more per element",
+        "11, legs, 4, array length 2 exceeds the remaining bytes, at 4 bytes or more per element",
         "12, legs[1].miles, 11, expected a uint16",
         "13, legs[1].taggedFields, 13, expected a varint",
         "14, cabin, 14, expected an int8",
         "15, cabin.deck, 15, expected an int8",
         "16, cabin.taggedFields, 16, expected a varint",
         "17, label, 17, expected an int16",
-        "19, label, 19, a string of 1 bytes",
+        "19, label, 19, string length 1 exceeds the remaining bytes",
         "20, log, 20, expected a varint",
         "21, taggedFields, 21, expected a varint",
-        "22, taggedFields, 22, a tag section of 2 fields",
-        "23, taggedFields, 22, a tag section of 2 fields",
-        "24, days, 24, a tagged field of 3 bytes",
-        "26, days, 24, a tagged field of 3 bytes",
+        "22, taggedFields, 22, tagged field count 2 exceeds the remaining bytes",
+        "23, taggedFields, 22, tagged field count 2 exceeds the remaining bytes",
+        "24, days, 24, tagged field size 3 exceeds the remaining bytes",
+        "26, days, 24, tagged field size 3 exceeds the remaining bytes",
         "27, taggedFields, 27, expected a varint",
         "28, taggedFields[9], 28, expected a varint",
-        "29, taggedFields[9], 29, a tagged field of 2 bytes",
-        "30, taggedFields[9], 29, a tagged field of 2 bytes"
+        "29, taggedFields[9], 29, tagged field size 2 exceeds the remaining bytes",
+        "30, taggedFields[9], 29, tagged field size 2 exceeds the remaining bytes"
     })
     void bytesThatEndTooEarly(int length, String path, int offset, String reason) {
         Failure failure =
@@ -86,7 +86,7 @@ class BadBytesTest {
                 +-- TripRequest  struct  [0x0000, 11B]  message body, version 2
                     +-- Guest  nullable_string  = "hi" (compact, len+1=3)  [0x0000, 3B]  Who travels.
                     +-- Legs  nullable_[]Leg  = 2 elements (compact, len+1=3)  [0x0003, 8B]  error at byte 0x0004: \
-                an array of 2 elements of at least 4 bytes (7 bytes left)
+                array length 2 exceeds the remaining bytes, at 4 bytes or more per element (7 bytes left)
                         +-- [0]  Leg  [0x0004, 5B]
                         |   +-- Port  string  = "a" (compact, len+1=2)  [0x0004, 2B]  Where it ends.
                         |   +-- Miles  uint16  = 7  [0x0006, 2B]
@@ -101,10 +101,10 @@ class BadBytesTest {
     @ParameterizedTest
     @CsvSource({
         "'01 00 ff 0000 00 00 00', , trailing bytes after the message",
-        "'01 00 ff 0000 00 02 01 01 00 01 01 00', taggedFields, tag 1 twice",
+        "'01 00 ff 0000 00 02 01 01 00 01 01 00', taggedFields, duplicate tag 1",
         "'01 00 ff 0000 00 01 01 02 00 00', seal, tagged field 1 should have ended 1 byte later",
         "'01 00 07 00', cabin, 'struct marker must be 1 or -1, but was 7'",
-        "'01 00 ff 0000 00 ffffffff0f', taggedFields, a tag section of 4294967295 fields"
+        "'01 00 ff 0000 00 ffffffff0f', taggedFields, tagged field count 4294967295 exceeds the remaining bytes"
     })
     void bytesThatMakeNoSense(String bytes, String path, String reason) {
         Failure failure = explainer.body(Samples.TRIP, 2, hex(bytes)).failure();

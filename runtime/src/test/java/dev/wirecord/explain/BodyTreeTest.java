@@ -90,23 +90,23 @@ class BodyTreeTest {
                     +-- Log  nullable_records  = null (compact, len+1=0)  [0x0008, 1B]
                     +-- tagged_fields  uvarint  = 4  [0x0009, 18B]  number of tagged fields in this struct
                         +-- Days  tagged_field  [0x000a, 5B]
-                        |   +-- tag  uvarint  = 0  [0x000a, 1B]  number of the tagged field
-                        |   +-- size  uvarint  = 3  [0x000b, 1B]  number of bytes of the tagged field
+                        |   +-- tag  uvarint  = 0  [0x000a, 1B]  tag of the tagged field
+                        |   +-- size  uvarint  = 3  [0x000b, 1B]  size of the tagged field in bytes
                         |   +-- Days  []int16  = 1 element (compact, len+1=2)  [0x000c, 3B]
                         |       +-- [0]  int16  = 9  [0x000d, 2B]
                         +-- Seal  tagged_field  [0x000f, 3B]
-                        |   +-- tag  uvarint  = 1  [0x000f, 1B]  number of the tagged field
-                        |   +-- size  uvarint  = 1  [0x0010, 1B]  number of bytes of the tagged field
+                        |   +-- tag  uvarint  = 1  [0x000f, 1B]  tag of the tagged field
+                        |   +-- size  uvarint  = 1  [0x0010, 1B]  size of the tagged field in bytes
                         |   +-- Seal  nullable_bytes  = null (compact, len+1=0)  [0x0011, 1B]
                         +-- Suite  tagged_field  [0x0012, 5B]
-                        |   +-- tag  uvarint  = 2  [0x0012, 1B]  number of the tagged field
-                        |   +-- size  uvarint  = 3  [0x0013, 1B]  number of bytes of the tagged field
+                        |   +-- tag  uvarint  = 2  [0x0012, 1B]  tag of the tagged field
+                        |   +-- size  uvarint  = 3  [0x0013, 1B]  size of the tagged field in bytes
                         |   +-- Suite  nullable_Cabin  = present (uvarint marker=1)  [0x0014, 3B]
                         |       +-- Deck  int8  = 7  [0x0015, 1B]
                         |       +-- tagged_fields  uvarint  = 0  [0x0016, 1B]  number of tagged fields in this struct
-                        +-- tag 9  tagged_field  [0x0017, 4B]  a tagged field that the schema does not know
-                            +-- tag  uvarint  = 9  [0x0017, 1B]  number of the tagged field
-                            +-- size  uvarint  = 2  [0x0018, 1B]  number of bytes of the tagged field
+                        +-- tag 9  tagged_field  [0x0017, 4B]  unknown tagged field
+                            +-- tag  uvarint  = 9  [0x0017, 1B]  tag of the tagged field
+                            +-- size  uvarint  = 2  [0x0018, 1B]  size of the tagged field in bytes
                             +-- data  bytes  = 0xbeef  [0x0019, 2B]
                 """, squeezed(tree));
     }

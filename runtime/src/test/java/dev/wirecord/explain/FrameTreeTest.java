@@ -69,13 +69,13 @@ class FrameTreeTest {
         "'', 'byte 0x0000: expected an int32 (0 bytes left)'",
         "'000000', 'byte 0x0000: expected an int32 (3 bytes left)'",
         "'ffffffff 00', 'byte 0x0004: frame size must not be negative, but was -1 (1 byte left)'",
-        "'48545450', 'byte 0x0004: a frame of 1213486160 bytes, more than the limit of 104857600 (0 bytes left)'",
+        "'48545450', 'byte 0x0004: frame size 1213486160 exceeds the limit of 104857600 (0 bytes left)'",
         "'00000000', 'requestApiKey, byte 0x0004: expected an int16 (0 bytes left)'",
         "'00000006 03e8 0002 0000', 'correlationId, byte 0x0008: expected an int32 (2 bytes left)'",
         "'00000015 03e8 0002 00000007 0002 6162 00', 'text, byte 0x0011: expected a varint (0 bytes left)'",
         "'0000000f 0001 0002 00000007 0002 6162 00 aaaa'," + " 'byte 0x0010: unknown API key 1 (3 bytes left)'",
         "'0000000f 03e8 0009 00000007 0002 6162 00 aaaa',"
-                + " 'byte 0x0011: version 9 of PingRequest, which has versions 0-2 (2 bytes left)'",
+                + " 'byte 0x0011: unsupported version 9 of PingRequest; supported versions are 0-2 (2 bytes left)'",
         "'00000016 03e8 0002 00000007 0002 6162 00 03 6869 00000005 00 55',"
                 + " 'byte 0x0019: trailing bytes after the message (1 byte left)'"
     })
@@ -92,7 +92,7 @@ class FrameTreeTest {
         MessageTree tree = explainer.request(hexBuffer("00000020", HEADER, BODY));
 
         assertEquals(
-                "byte 0x0004: a frame of 32 bytes (21 bytes left)",
+                "byte 0x0004: frame size 32 exceeds the remaining bytes (21 bytes left)",
                 tree.failure().toString());
         assertEquals("hi", tree.values().orElseThrow().get("Text"));
     }

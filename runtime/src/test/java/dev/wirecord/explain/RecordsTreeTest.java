@@ -62,14 +62,14 @@ class RecordsTreeTest {
                 +-- baseOffset  int64  = 7  [0x000c, 8B]  first offset of the batch; 0 from producers
                 +-- batchLength  int32  = 57  [0x0014, 4B]  number of bytes that follow
                 +-- partitionLeaderEpoch  int32  = 2  [0x0018, 4B]  epoch of the leader that appended the batch, or -1
-                +-- magic  int8  = 2  [0x001c, 1B]  format of the batch
+                +-- magic  int8  = 2  [0x001c, 1B]  record format version
                 +-- crc  uint32  = 0x27ac0872  [0x001d, 4B]  valid CRC-32C of the bytes that follow
-                +-- attributes  int16  = 0 (not compressed, CreateTime)  [0x0021, 2B]  compression, timestamp type and other flags
-                +-- lastOffsetDelta  int32  = 0  [0x0023, 4B]  last offset of the batch, counted from baseOffset
+                +-- attributes  int16  = 0 (uncompressed, CreateTime)  [0x0021, 2B]  compression, timestamp type and other flags
+                +-- lastOffsetDelta  int32  = 0  [0x0023, 4B]  last offset of the batch, relative to baseOffset
                 +-- baseTimestamp  int64  = 100 (1970-01-01T00:00:00.100Z)  [0x0027, 8B]  \
-                time that the timestamps of the records are counted from
+                base of the timestamp deltas of the records
                 +-- maxTimestamp  int64  = 100 (1970-01-01T00:00:00.100Z)  [0x002f, 8B]  \
-                largest timestamp of the records, or time of the append
+                largest record timestamp, or the log append time
                 +-- producerId  int64  = -1  [0x0037, 8B]  id of an idempotent or transactional producer, or -1
                 +-- producerEpoch  int16  = -1  [0x003f, 2B]  epoch of the producer id, or -1
                 +-- baseSequence  int32  = -1  [0x0041, 4B]  sequence number of the first record, or -1
@@ -77,9 +77,9 @@ class RecordsTreeTest {
                 +-- records  []Record  = 1 record  [0x0049, 8B]
                     +-- [0]  Record  [0x0049, 8B]  offset 7, 1970-01-01T00:00:00.100Z
                         +-- length  varint  = 7  [0x0049, 1B]  number of bytes that follow
-                        +-- attributes  int8  = 0  [0x004a, 1B]  not used by any format
-                        +-- timestampDelta  varlong  = 0  [0x004b, 1B]  timestamp, counted from that of the batch
-                        +-- offsetDelta  varint  = 0  [0x004c, 1B]  offset, counted from that of the batch
+                        +-- attributes  int8  = 0  [0x004a, 1B]  unused in all record formats
+                        +-- timestampDelta  varlong  = 0  [0x004b, 1B]  timestamp, relative to baseTimestamp
+                        +-- offsetDelta  varint  = 0  [0x004c, 1B]  offset, relative to baseOffset
                         +-- key  bytes  = 0x6b (varint len=1)  [0x004d, 2B]  "k"
                         +-- value  bytes  = null (varint len=-1)  [0x004f, 1B]
                         +-- headers  []Header  = 0 elements (varint len=0)  [0x0050, 1B]
@@ -162,7 +162,7 @@ class RecordsTreeTest {
 
         assertNull(records.decompressed());
         assertEquals(
-                "gzip: more than 4194304 bytes when decompressed, which is the limit",
+                "gzip: decompressed size exceeds the limit of 4194304 bytes",
                 records.failure().reason());
         // A buffer that grows to 4 MiB is copied a few times; the 50 MiB are never there.
         Allocation.assertBelow(32 * 1024 * 1024, () -> explain(bomb));
@@ -183,9 +183,9 @@ class RecordsTreeTest {
                 explain(many.array()).failures().stream().map(Failure::reason).toList();
 
         assertEquals(66, reasons.size());
-        assertEquals("gzip: more than 4194304 bytes when decompressed, which is the limit", reasons.get(0));
-        assertEquals("gzip: more than 4128768 bytes when decompressed, which is the limit", reasons.get(1));
-        assertEquals("gzip: more than 0 bytes when decompressed, which is the limit", reasons.get(65));
+        assertEquals("gzip: decompressed size exceeds the limit of 4194304 bytes", reasons.get(0));
+        assertEquals("gzip: decompressed size exceeds the limit of 4128768 bytes", reasons.get(1));
+        assertEquals("gzip: decompressed size exceeds the limit of 0 bytes", reasons.get(65));
     }
 
     /** Zstandard makes 32,000 zeros one byte. */

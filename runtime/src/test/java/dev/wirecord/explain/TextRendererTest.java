@@ -116,12 +116,12 @@ class TextRendererTest {
 
     @Test
     void aRecordWithAnErrorIsAmongThoseShown() {
-        Failure failure = new Failure("", 5, "a key of 9 bytes", 1);
+        Failure failure = new Failure("", 5, "key length 9 exceeds the remaining bytes", 1);
 
         assertEquals("""
                 records  [0x0000, 6B]
                 +-- ...  Record  = 5 more  [0x0000, 5B]
-                +-- [5]  Record  [0x0005, 1B]  error at byte 0x0005: a key of 9 bytes (1 byte left)
+                +-- [5]  Record  [0x0005, 1B]  error at byte 0x0005: key length 9 exceeds the remaining bytes (1 byte left)
                 """, TextRenderer.render(records(5, record(5, failure)), 0).replaceAll(" {2,}", "  "));
     }
 

@@ -127,8 +127,8 @@ class FrameDecoderTest {
     @CsvSource({
         "ffffffff, 'frame size must not be negative, but was -1'",
         "80000000, 'frame size must not be negative, but was -2147483648'",
-        "06400001, 'a frame of 104857601 bytes, more than the limit of 104857600'",
-        "7fffffff, 'a frame of 2147483647 bytes, more than the limit of 104857600'"
+        "06400001, 'frame size 104857601 exceeds the limit of 104857600'",
+        "7fffffff, 'frame size 2147483647 exceeds the limit of 104857600'"
     })
     void aSizeThatCannotBeIsRefused(String size, String reason) {
         decoder.feed(hexBuffer(FIRST));

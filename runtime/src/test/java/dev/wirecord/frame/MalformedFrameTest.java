@@ -42,10 +42,10 @@ class MalformedFrameTest {
     @CsvSource({
         "ffffffff, 'frame size must not be negative, but was -1'",
         "80000000, 'frame size must not be negative, but was -2147483648'",
-        "06400001, 'a frame of 104857601 bytes, more than the limit of 104857600'",
-        "7fffffff, 'a frame of 2147483647 bytes, more than the limit of 104857600'",
-        "06400000, a frame of 104857600 bytes",
-        "00000011, a frame of 17 bytes"
+        "06400001, 'frame size 104857601 exceeds the limit of 104857600'",
+        "7fffffff, 'frame size 2147483647 exceeds the limit of 104857600'",
+        "06400000, frame size 104857600 exceeds the remaining bytes",
+        "00000011, frame size 17 exceeds the remaining bytes"
     })
     void aSizeThatCannotBe(String size, String reason) {
         assertMalformed("byte 4: " + reason + " (16 bytes left)", hexBuffer(size, REQUEST));
@@ -57,7 +57,8 @@ class MalformedFrameTest {
     void offsetsCountFromTheSizePrefixOfTheFrame() {
         ByteBuffer second = hexBuffer("555555 0000000f", REQUEST).position(3);
 
-        assertMalformed("PingRequest v0, text, byte 18: a string of 2 bytes (1 byte left)", second);
+        assertMalformed(
+                "PingRequest v0, text, byte 18: string length 2 exceeds the remaining bytes (1 byte left)", second);
     }
 
     @Test

@@ -128,7 +128,7 @@ abstract class ByteReaderContract extends NumberReaderContract {
         ByteReader in = reader("818002", "61".repeat(32768));
 
         assertEquals(
-                "a string of 32768 bytes",
+                "string length 32768 exceeds the limit of 32767",
                 assertThrows(MalformedMessageException.class, in::readCompactString)
                         .reason());
     }

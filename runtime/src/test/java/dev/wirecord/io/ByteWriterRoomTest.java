@@ -172,6 +172,6 @@ class ByteWriterRoomTest {
         RuntimeException end = assertThrows(NoRoomException.class, () -> out.requireRoom(10, Integer.MAX_VALUE));
 
         Throwable refusal = assertThrows(InvalidValueException.class, () -> out.makeRoom(end));
-        assertEquals("a message of more than 2147483639 bytes", refusal.getMessage());
+        assertEquals("message size exceeds the limit of 2147483639 bytes", refusal.getMessage());
     }
 }

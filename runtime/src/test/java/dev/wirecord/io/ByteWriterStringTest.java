@@ -143,7 +143,7 @@ class ByteWriterStringTest {
         assertThrows(InvalidValueException.class, () -> out.writeNullableString(value));
         assertThrows(InvalidValueException.class, () -> out.writeCompactNullableString(value));
 
-        assertEquals("a string of 32768 bytes is longer than Kafka's 32767", refusal.getMessage());
+        assertEquals("string length 32768 exceeds the limit of 32767 bytes", refusal.getMessage());
         assertHex("", out.toByteArray());
     }
 }

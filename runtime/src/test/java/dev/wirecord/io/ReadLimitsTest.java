@@ -24,7 +24,7 @@ class ReadLimitsTest {
 
     private static void assertOverTheLimit(String limit, Executable read) {
         String reason = assertThrows(MalformedMessageException.class, read).reason();
-        assertEquals(limit, reason.substring(reason.indexOf(", ") + 2));
+        assertEquals(limit, reason.substring(reason.indexOf("exceeds")));
     }
 
     @Test
@@ -70,7 +70,7 @@ class ReadLimitsTest {
 
     private static void assertArrayLimit(ReadLimits limits, String at, String over, Consumer<ByteReader> read) {
         read.accept(reader(limits, at, "0a0b0c0d"));
-        assertOverTheLimit("more than the limit of 3", () -> read.accept(reader(limits, over, "0a0b0c0d")));
+        assertOverTheLimit("exceeds the limit of 3", () -> read.accept(reader(limits, over, "0a0b0c0d")));
     }
 
     @Test
@@ -79,10 +79,10 @@ class ReadLimitsTest {
 
         assertEquals(2, reader(limits, "02 0000 0100").readTaggedFields().size());
         assertOverTheLimit(
-                "more than the limit of 2",
+                "exceeds the limit of 2",
                 () -> reader(limits, "03 0000 0100 0200").readTaggedFields());
         assertOverTheLimit(
-                "more than the limit of 2",
+                "exceeds the limit of 2",
                 () -> reader(limits, "03 0000 0100 0200").skipTaggedFields());
     }
 
@@ -91,7 +91,7 @@ class ReadLimitsTest {
         FrameDecoder decoder = new FrameDecoder(ReadLimits.DEFAULT.withMaxFrameBytes(2));
 
         assertEquals(1, decoder.feed(ByteBuffer.wrap(hex("00000002 0a0b"))).size());
-        assertOverTheLimit("more than the limit of 2", () -> decoder.feed(ByteBuffer.wrap(hex("00000003 0a0b0c"))));
+        assertOverTheLimit("exceeds the limit of 2", () -> decoder.feed(ByteBuffer.wrap(hex("00000003 0a0b0c"))));
     }
 
     @Test
@@ -104,13 +104,13 @@ class ReadLimitsTest {
                 "expected an int16",
                 assertThrows(MalformedMessageException.class, () -> frames.decodeRequestHeader(at))
                         .reason());
-        assertOverTheLimit("more than the limit of 2", () -> frames.decodeRequestHeader(over));
+        assertOverTheLimit("exceeds the limit of 2", () -> frames.decodeRequestHeader(over));
     }
 
     @Test
     void aLimitIsNamedEvenWhenTheBytesAreMissingToo() {
         assertOverTheLimit(
-                "more than the limit of 1000000",
+                "exceeds the limit of 1000000",
                 () -> reader(ReadLimits.DEFAULT, "000f4241").readArrayLength());
     }
 }

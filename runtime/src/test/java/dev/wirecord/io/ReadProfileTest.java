@@ -32,35 +32,35 @@ class ReadProfileTest {
     @ParameterizedTest
     @CsvSource({"8000, 0", "ff00, 127", "808000, 0", "8080808000, 0", "81808000, 1"})
     void varintsPaddedWithZeros(String bytes, int value) {
-        assertOnlyKafkaReads(value, "a varint padded with zeros", ByteReader::readUnsignedVarint, bytes);
+        assertOnlyKafkaReads(value, "varint is padded with zeros", ByteReader::readUnsignedVarint, bytes);
     }
 
     @ParameterizedTest
     @CsvSource({"8080808010, 0", "8080808070, 0", "ffffffff1f, -1", "ffffffff7f, -1"})
     void varintsWithBitsBeyondThe32nd(String bytes, int value) {
-        assertOnlyKafkaReads(value, "a varint of more than 32 bits", ByteReader::readUnsignedVarint, bytes);
+        assertOnlyKafkaReads(value, "varint exceeds 32 bits", ByteReader::readUnsignedVarint, bytes);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"8080808080", "808080808000", "ffffffffffffffffff01"})
     void varintsOfMoreThanFiveBytes(String bytes) {
-        assertBothRefuse("a varint of more than five bytes", ByteReader::readUnsignedVarint, bytes);
+        assertBothRefuse("varint is longer than 5 bytes", ByteReader::readUnsignedVarint, bytes);
     }
 
     @ParameterizedTest
     @CsvSource({"8000, 0", "ff00, -64", "80808080808080808000, 0"})
     void varlongsPaddedWithZeros(String bytes, long value) {
-        assertOnlyKafkaReads(value, "a varlong padded with zeros", ByteReader::readVarlong, bytes);
+        assertOnlyKafkaReads(value, "varlong is padded with zeros", ByteReader::readVarlong, bytes);
     }
 
     @Test
     void varlongsOfMoreThanTenBytes() {
-        assertBothRefuse("a varlong of more than ten bytes", ByteReader::readVarlong, "8080808080808080808000");
+        assertBothRefuse("varlong is longer than 10 bytes", ByteReader::readVarlong, "8080808080808080808000");
     }
 
     @Test
     void varlongsWithBitsBeyondThe64th() {
-        assertOnlyKafkaReads(0L, "a varlong of more than 64 bits", ByteReader::readVarlong, "80808080808080808002");
+        assertOnlyKafkaReads(0L, "varlong exceeds 64 bits", ByteReader::readVarlong, "80808080808080808002");
         assertEquals(Long.MIN_VALUE, strict("ffffffffffffffffff01").readVarlong());
     }
 
@@ -164,8 +164,8 @@ class ReadProfileTest {
         String bytes = "02  05 01 0a  03 01 0b";
         TaggedFields inOrder = TaggedFields.of(TaggedField.of(3, hex("0b")), TaggedField.of(5, hex("0a")));
 
-        assertOnlyKafkaReads(inOrder, "tag 3 after tag 5", ByteReader::readTaggedFields, bytes);
-        assertRefused("tag 3 after tag 5", strict(bytes), ByteReader::skipTaggedFields);
+        assertOnlyKafkaReads(inOrder, "tags must ascend, but tag 3 follows tag 5", ByteReader::readTaggedFields, bytes);
+        assertRefused("tags must ascend, but tag 3 follows tag 5", strict(bytes), ByteReader::skipTaggedFields);
     }
 
     @Test
@@ -173,15 +173,14 @@ class ReadProfileTest {
         String bytes = "02  05 01 0a  05 01 0b";
         TaggedFields last = TaggedFields.of(TaggedField.of(5, hex("0b")));
 
-        assertOnlyKafkaReads(last, "tag 5 twice", ByteReader::readTaggedFields, bytes);
-        assertRefused("tag 5 twice", strict(bytes), ByteReader::skipTaggedFields);
+        assertOnlyKafkaReads(last, "duplicate tag 5", ByteReader::readTaggedFields, bytes);
+        assertRefused("duplicate tag 5", strict(bytes), ByteReader::skipTaggedFields);
     }
 
     @Test
     void theHighestTagHas31Bits() {
         assertEquals(Integer.MAX_VALUE, strict("ffffffff07").readTag(-1));
-        assertOnlyKafkaReads(
-                Integer.MIN_VALUE, "tag 2147483648 of more than 31 bits", in -> in.readTag(-1), "8080808008");
+        assertOnlyKafkaReads(Integer.MIN_VALUE, "tag 2147483648 exceeds 31 bits", in -> in.readTag(-1), "8080808008");
     }
 
     /** As unsigned numbers they are the highest, and the one-byte tag after them is in order no more. */
@@ -194,8 +193,8 @@ class ReadProfileTest {
                 new TaggedField(-2, hexBuffer("0a")),
                 new TaggedField(-1, hexBuffer("0b")));
 
-        assertOnlyKafkaReads(kept, "tag 4294967294 of more than 31 bits", ByteReader::readTaggedFields, bytes);
-        assertRefused("tag 4294967294 of more than 31 bits", strict(bytes), ByteReader::skipTaggedFields);
+        assertOnlyKafkaReads(kept, "tag 4294967294 exceeds 31 bits", ByteReader::readTaggedFields, bytes);
+        assertRefused("tag 4294967294 exceeds 31 bits", strict(bytes), ByteReader::skipTaggedFields);
         assertDoesNotThrow(() -> kafka(bytes).skipTaggedFields());
         ByteWriter out = new ByteWriter();
         out.end(kept.put(out, out.begin(0)));
@@ -205,7 +204,7 @@ class ReadProfileTest {
     @Test
     void theErrorForAKnownTagInAnotherVersion() {
         assertEquals(
-                "byte 1: tag 1, which only versions 15+ have (0 bytes left)",
+                "byte 1: tag 1 is only valid in versions 15+ (0 bytes left)",
                 strict("0a").skip(1).tagNotInVersion(1, "15+").getMessage());
     }
 
@@ -229,14 +228,17 @@ class ReadProfileTest {
     void aKnownFieldLargerThanTheBytes(String size, String bytesClaimed) {
         String bytes = size + "0a0b0c";
 
-        assertRefused("a tagged field of " + bytesClaimed + " bytes", strict(bytes), this::readKnownField);
+        assertRefused(
+                "tagged field size " + bytesClaimed + " exceeds the remaining bytes",
+                strict(bytes),
+                this::readKnownField);
         assertDoesNotThrow(() -> readKnownField(kafka(bytes)));
     }
 
     @ParameterizedTest
     @CsvSource({"04, 4", "ffffffff07, 2147483647", "8080808008, 2147483648", "ffffffff0f, 4294967295"})
     void anUnknownFieldLargerThanTheBytes(String size, String bytesClaimed) {
-        String reason = "a tagged field of " + bytesClaimed + " bytes";
+        String reason = "tagged field size " + bytesClaimed + " exceeds the remaining bytes";
 
         assertBothRefuse(reason, ByteReader::readTaggedFields, "01 00" + size + "0a0b0c");
         assertBothRefuse(reason, ByteReader::skipTaggedFields, "01 00" + size + "0a0b0c");

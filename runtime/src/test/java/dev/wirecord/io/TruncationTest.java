@@ -117,12 +117,16 @@ class TruncationTest {
 
     @Test
     void whatHasALengthStopsBehindTheLength() {
-        assertStops("0003 6162", ByteReader::readString, 2, 2, "a string of 3 bytes");
-        assertStops("04 6162", ByteReader::readCompactNullableString, 1, 2, "a string of 3 bytes");
-        assertStops("00000003 0a", ByteReader::readBytesLength, 4, 1, "3 bytes");
-        assertStops("00000003 0a", ByteReader::readNullableArrayLength, 4, 1, "an array of 3 elements");
-        assertStops("02 0a", ByteReader::readTaggedFieldCount, 1, 1, "a tag section of 2 fields");
-        assertStops("01 07 05 0a", ByteReader::readTaggedFields, 3, 1, "a tagged field of 5 bytes");
+        assertStops("0003 6162", ByteReader::readString, 2, 2, "string length 3 exceeds the remaining bytes");
+        assertStops(
+                "04 6162", ByteReader::readCompactNullableString, 1, 2, "string length 3 exceeds the remaining bytes");
+        assertStops("00000003 0a", ByteReader::readBytesLength, 4, 1, "bytes length 3 exceeds the remaining bytes");
+        assertStops(
+                "00000003 0a", ByteReader::readNullableArrayLength, 4, 1, "array length 3 exceeds the remaining bytes");
+        assertStops(
+                "02 0a", ByteReader::readTaggedFieldCount, 1, 1, "tagged field count 2 exceeds the remaining bytes");
+        assertStops(
+                "01 07 05 0a", ByteReader::readTaggedFields, 3, 1, "tagged field size 5 exceeds the remaining bytes");
     }
 
     @Test
@@ -137,7 +141,7 @@ class TruncationTest {
                 in -> ArrayReader.readInt32Array(in.skip(3).input(), 2),
                 3,
                 4,
-                "an array of 2 elements of at least 4 bytes");
+                "array length 2 exceeds the remaining bytes, at 4 bytes or more per element");
     }
 
     private static ByteReader skipThen(ByteReader in) {

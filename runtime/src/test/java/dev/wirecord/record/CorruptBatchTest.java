@@ -108,7 +108,7 @@ class CorruptBatchTest {
         bytes[ATTRIBUTES + 1] = (byte) id;
 
         assertEquals(
-                "compression " + id + ", which magic 2 does not have",
+                "compression type " + id + " is invalid for magic 2",
                 assertCorrupt(Records.of(sealed(bytes))).reason());
     }
 
@@ -117,9 +117,9 @@ class CorruptBatchTest {
             delimiter = '|',
             value = {
                 "-1 | invalid record count -1",
-                "1  | the header counts 1 records, and bytes follow them",
-                "3  | the header counts 3 records, but there are 2",
-                "2147483647 | the header counts 2147483647 records, but there are 2",
+                "1  | record count is 1, but trailing bytes follow the last record",
+                "3  | record count is 3, but the batch has 2",
+                "2147483647 | record count is 2147483647, but the batch has 2",
             })
     void countsThatAreNotThoseOfTheRecords(int count, String reason) {
         byte[] bytes = with(COUNT, count);
@@ -166,7 +166,8 @@ class CorruptBatchTest {
         ByteBuffer.wrap(bytes).putLong(0, Long.MAX_VALUE);
 
         assertEquals(
-                "offsets of more than 63 bits", assertCorrupt(Records.of(bytes)).reason());
+                "the last offset exceeds 63 bits",
+                assertCorrupt(Records.of(bytes)).reason());
     }
 
     /** Each line replaces the first record: a length, attributes, two deltas, key, value, headers. */

@@ -96,7 +96,7 @@ class DecompressionLimitsTest {
 
         CorruptBatchException error = assertCorrupt(records.withLimits(new DecompressionLimits(2 * MIB, 1000)));
 
-        assertEquals("more than 2097152 bytes when decompressed, which is the limit", error.reason());
+        assertEquals("decompressed size exceeds the limit of 2097152 bytes", error.reason());
         assertTrue(error.recordIndex().getAsInt() > 100_000, error::getMessage);
         assertEquals(1_000_000, count(records.withLimits(new DecompressionLimits(20 * MIB, 100_000))));
     }
@@ -137,7 +137,7 @@ class DecompressionLimitsTest {
         for (Records field : List.of(records, records.withLimits(DecompressionLimits.DEFAULT))) {
             CorruptBatchException error = assertCorrupt(field);
             assertEquals(
-                    "more than 104857600 bytes when all batches up to this one are decompressed, which is the limit for a"
+                    "decompressed size of all batches up to this one exceeds the limit of 104857600 bytes for a"
                             + " records field",
                     error.reason());
             assertEquals(9 * records.sizeInBytes() / 12, error.position());

@@ -141,27 +141,31 @@ class LegacyMessagesTest {
 
     @Test
     void compressedMessagesThatAreNone() {
-        assertRefused("a compressed batch whose value is null", OptionalInt.empty(), message(0, 1, 1, 0, null, null));
-        assertRefused("a compressed batch without a record", OptionalInt.empty(), message(0, 1, 1, 0, null, gzip()));
+        assertRefused(
+                "the value of a compressed batch must not be null",
+                OptionalInt.empty(),
+                message(0, 1, 1, 0, null, null));
+        assertRefused(
+                "a compressed batch must have at least one record",
+                OptionalInt.empty(),
+                message(0, 1, 1, 0, null, gzip()));
         assertRefused(
                 "inner message magic must be 0 or 1, but was 2",
                 OptionalInt.of(0),
                 message(0, 1, 1, 0, null, gzip(message(0, 2, 0, 0, KEY, new byte[20]))));
         byte[] nested = message(0, 1, 1, 0, null, gzip(message(0, 1, 0, 0, KEY, VALUE)));
         assertRefused(
-                "a compressed message in a compressed batch",
-                OptionalInt.of(0),
-                message(0, 1, 1, 0, null, gzip(nested)));
+                "an inner message must not be compressed", OptionalInt.of(0), message(0, 1, 1, 0, null, gzip(nested)));
         assertRefused(
-                "compression 4, which magic 1 does not have",
+                "compression type 4 is invalid for magic 1",
                 OptionalInt.empty(),
                 message(0, 1, 4, 0, null, new byte[10]));
         assertRefused(
-                "a compressed batch without a record",
+                "a compressed batch must have at least one record",
                 OptionalInt.empty(),
                 message(0, 1, 1, 0, null, gzip(Arrays.copyOf(message(0, 1, 0, 0, KEY, VALUE), 35))));
         assertRefused(
-                "an offset that is -5000000000 from that of the batch",
+                "offset delta -5000000000 does not fit in an int32",
                 OptionalInt.of(0),
                 message(
                         1,
@@ -216,7 +220,7 @@ class LegacyMessagesTest {
         byte[] value = message(0, 0, 0, 0, KEY, VALUE);
         ByteBuffer.wrap(value).putInt(23, 2);
 
-        assertRefused("a key of 100 bytes", OptionalInt.of(0), key);
+        assertRefused("key length 100 exceeds the remaining bytes", OptionalInt.of(0), key);
         assertRefused("invalid value length 2 with 1 bytes left", OptionalInt.of(0), value);
     }
 }

@@ -228,13 +228,13 @@ class RecordBatchBuilderTest {
         builder.append(0, null, VALUE);
 
         assertRefused(
-                "producer id 1 without an epoch",
+                "producer id 1 requires a producer epoch",
                 () -> builder.producer(1, (short) -1, 0).build());
         assertRefused(
-                "producer id 1 without a sequence number",
+                "producer id 1 requires a base sequence",
                 () -> builder.producer(1, (short) 0, -1).build());
         assertRefused(
-                "a transactional batch without a producer id",
+                "a transactional batch requires a producer id",
                 () -> builder.producer(-1, (short) -1, -1).transactional(true).build());
     }
 
@@ -316,7 +316,7 @@ class RecordBatchBuilderTest {
 
     @Test
     void theEndOfATransactionIsThatOfAProducer() {
-        String text = "the end of a transaction without a producer id: set the id and epoch of the producer whose"
+        String text = "a transaction marker requires a producer id: set the id and epoch of the producer whose"
                 + " transaction ends, with producer(id, epoch, -1)";
         builder.appendTransactionEnd(0, ControlType.COMMIT, 1);
 

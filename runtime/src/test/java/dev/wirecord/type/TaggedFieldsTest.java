@@ -55,7 +55,7 @@ class TaggedFieldsTest {
     @CsvSource({"5, 5", "5, 3"})
     void tagsAreInStrictlyAscendingOrder(int first, int second) {
         assertEquals(
-                "tag " + second + " after tag " + first,
+                "tags must ascend, but tag " + second + " follows tag " + first,
                 assertThrows(
                                 IllegalArgumentException.class,
                                 () -> TaggedFields.of(field(first, "0a"), field(second, "0b")))

@@ -244,14 +244,14 @@ class BatchesExplainedTest {
         String at = String.format("[0x%04x, %dB]", records.offset(), records.size());
         assertEquals(
                 """
-                records []Record = 0x%s... (snappy) %s what they decompress to is below, with offsets of its own
-                +-- decompressed []Record = 1 record {0x0000, 13B} offsets count from the first byte that snappy \
-                decompresses to
+                records []Record = 0x%s... (snappy) %s decompressed below, with separate byte offsets
+                +-- decompressed []Record = 1 record {0x0000, 13B} byte offsets are relative to the data decompressed with \
+                snappy
                 +-- [0] Record {0x0000, 13B} offset 100, 2023-11-14T22:13:20Z
                 +-- length varint = 12 {0x0000, 1B} number of bytes that follow
-                | +-- attributes int8 = 0 {0x0001, 1B} not used by any format
-                | +-- timestampDelta varlong = 0 {0x0002, 1B} timestamp, counted from that of the batch
-                | +-- offsetDelta varint = 0 {0x0003, 1B} offset, counted from that of the batch
+                | +-- attributes int8 = 0 {0x0001, 1B} unused in all record formats
+                | +-- timestampDelta varlong = 0 {0x0002, 1B} timestamp, relative to baseTimestamp
+                | +-- offsetDelta varint = 0 {0x0003, 1B} offset, relative to baseOffset
                 | +-- key bytes = 0x6b (varint len=1) {0x0004, 2B} "k"
                 | +-- value bytes = 0x68656c6c6f (varint len=5) {0x0006, 6B} "hello"
                 | +-- headers []Header = 0 elements (varint len=0) {0x000c, 1B}
@@ -348,7 +348,7 @@ class BatchesExplainedTest {
                 .mapToInt(tree -> tree.root().size())
                 .sum();
         assertEquals(
-                "gzip: more than " + (4 * 1024 * 1024 - spent) + " bytes when decompressed, which is the limit",
+                "gzip: decompressed size exceeds the limit of " + (4 * 1024 * 1024 - spent) + " bytes",
                 field.children().get(4).child("records").orElseThrow().failure().reason());
     }
 }

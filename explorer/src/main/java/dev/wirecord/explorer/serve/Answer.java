@@ -30,7 +30,7 @@ record Answer(int status, String mediaType, byte[] content) {
 
     /** The answer to what is too large for the memory that there is. */
     static Answer needsMemory() {
-        return plain(TOO_LARGE, "Java has too little memory for this; JDK_JAVA_OPTIONS=-Xmx8g gives it 8 GB.");
+        return plain(TOO_LARGE, "Out of memory; JDK_JAVA_OPTIONS=-Xmx8g raises the Java heap to 8 GB.");
     }
 
     /** The answer where memory or time is short because of others. */

@@ -29,10 +29,10 @@ import java.util.Optional;
 final class FormReader {
 
     /** Each byte of a page is a cell that a browser has to lay out. */
-    private static final int MOST_CELLS = 16 * 1024;
+    private static final int MAX_CELLS = 16 * 1024;
 
     /** How many messages of a long input are shown. */
-    private static final int MOST_MESSAGES = 100;
+    private static final int MAX_MESSAGES = 100;
 
     private final CodecRegistry registry;
     private final InputReader reader;
@@ -56,7 +56,7 @@ final class FormReader {
      */
     FormMessages read(ExplainPage asked) throws RefusedInputException {
         if (asked.input().isBlank()) {
-            throw new RefusedInputException("There is nothing to explain yet.");
+            throw new RefusedInputException("The input is empty.");
         }
         try {
             Optional<GivenBytes> given = reader.unlessJson(asked.input());
@@ -74,7 +74,7 @@ final class FormReader {
     private FormMessages recognized(GivenBytes given) {
         boolean isLong = isLong(given.bytes());
         FoundMessages found =
-                FoundMessages.in(given, registry, explainers(isLong), isLong ? MOST_MESSAGES : Integer.MAX_VALUE);
+                FoundMessages.in(given, registry, explainers(isLong), isLong ? MAX_MESSAGES : Integer.MAX_VALUE);
         List<String> notes = new ArrayList<>(found.notes());
         if (found.isCutShort()) {
             notes.add("More messages follow; wirecord explain shows all of them.");
@@ -102,7 +102,7 @@ final class FormReader {
     }
 
     private static boolean isLong(byte[] bytes) {
-        return bytes.length > MOST_CELLS;
+        return bytes.length > MAX_CELLS;
     }
 
     private static MessageSequence.Explainers explainers(boolean isLong) {
@@ -116,8 +116,8 @@ final class FormReader {
         if (schema == null) {
             throw new RefusedInputException(
                     asked.message().isEmpty()
-                            ? "JSON does not say which message it is: choose one."
-                            : "There is no message \"" + asked.message() + "\".");
+                            ? "JSON does not identify its message type: choose one."
+                            : "Unknown message \"" + asked.message() + "\".");
         }
         String version = asked.version().isEmpty() ? VersionNames.LATEST : asked.version();
         return new ChosenMessage(schema.name(), schema.type(), version);

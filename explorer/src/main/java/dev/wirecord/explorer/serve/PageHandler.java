@@ -59,7 +59,7 @@ final class PageHandler implements HttpHandler {
             try {
                 answer = answer(exchange);
             } catch (RuntimeException e) {
-                answer = Answer.plain(Answer.FAILED, "The page could not be made: " + e);
+                answer = Answer.plain(Answer.FAILED, "Failed to render the page: " + e);
             } catch (OutOfMemoryError e) {
                 answer = Answer.busy();
             }
@@ -80,7 +80,7 @@ final class PageHandler implements HttpHandler {
     private Answer answer(HttpExchange exchange) throws IOException {
         List<String> host = exchange.getRequestHeaders().getOrDefault("Host", List.of());
         if (host.size() != 1 || !hosts.contains(host.get(0))) {
-            return Answer.plain(Answer.MISDIRECTED, "This server answers only to " + String.join(", ", hosts) + ".");
+            return Answer.plain(Answer.MISDIRECTED, "The Host header must be one of " + String.join(", ", hosts) + ".");
         }
         String path = exchange.getRequestURI().getPath();
         return switch (exchange.getRequestMethod()) {
@@ -89,7 +89,7 @@ final class PageHandler implements HttpHandler {
                 yield make(making, () -> pages.get(path, FormFields.parse(query == null ? "" : query)));
             }
             case "POST" -> post(path, exchange);
-            default -> Answer.plain(Answer.METHOD_NOT_ALLOWED, "Only GET, HEAD and POST are answered.");
+            default -> Answer.plain(Answer.METHOD_NOT_ALLOWED, "The method must be GET, HEAD or POST.");
         };
     }
 
@@ -99,7 +99,8 @@ final class PageHandler implements HttpHandler {
         // Where the length is not said, the form is sent in chunks, which browsers do not do.
         long length = header == null ? LONG_FORM : Long.parseLong(header);
         if (length > LARGEST_FORM) {
-            return unread(body, Answer.plain(Answer.TOO_LARGE, "A form may have " + LARGEST_FORM + " bytes."));
+            return unread(
+                    body, Answer.plain(Answer.TOO_LARGE, "The form exceeds the limit of " + LARGEST_FORM + " bytes."));
         }
         if (!room.canHold(COPIES * length)) {
             return unread(body, Answer.needsMemory());
@@ -111,7 +112,7 @@ final class PageHandler implements HttpHandler {
             byte[] form = new byte[(int) length];
             int read = body.readNBytes(form, 0, form.length);
             if (header == null && body.read() >= 0) {
-                return unread(body, Answer.plain(Answer.LENGTH_REQUIRED, "Say how long the form is: Content-Length."));
+                return unread(body, Answer.plain(Answer.LENGTH_REQUIRED, "The Content-Length header is required."));
             }
             byte[] sent = read == form.length ? form : Arrays.copyOf(form, read);
             String mediaType = exchange.getRequestHeaders().getFirst("Content-Type");

@@ -39,13 +39,13 @@ final class Pages {
             }
         }
         Optional<Answer> page = site.page(name).map(Answer::html);
-        return page.orElseGet(() -> Answer.plain(Answer.NOT_FOUND, "There is no such page."));
+        return page.orElseGet(() -> Answer.plain(Answer.NOT_FOUND, "Page not found."));
     }
 
     /** The answer to a form. */
     Answer post(String path, FormFields form) {
         if (!path.equals("/" + Site.EXPLAIN)) {
-            return Answer.plain(Answer.METHOD_NOT_ALLOWED, "Forms are sent to /" + Site.EXPLAIN + " alone.");
+            return Answer.plain(Answer.METHOD_NOT_ALLOWED, "POST is only allowed for /" + Site.EXPLAIN + ".");
         }
         String input = form.get("input");
         if (JsonSign.isIn(input) && input.length() > LONGEST_JSON) {

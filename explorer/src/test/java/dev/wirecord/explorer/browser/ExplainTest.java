@@ -74,7 +74,7 @@ class ExplainTest {
 
         assertTrue(
                 browser.visibleTexts("[role=alert] li")
-                        .contains("groupId, byte 0x0012: a string of 30 bytes (9 bytes left)"),
+                        .contains("groupId, byte 0x0012: string length 30 exceeds the remaining bytes (9 bytes left)"),
                 browser.visibleTexts("[role=alert] li").toString());
         assertEquals(List.of("GroupId"), browser.visibleTexts(".tree .failed b"));
         assertEquals(10, browser.elements("[role=gridcell].wrong").size());
@@ -110,7 +110,7 @@ class ExplainTest {
     @Test
     void aMessageThatMeansHarmIsText() {
         browser.choose("#message", "HeartbeatRequest");
-        browser.choose("#frame", "the body alone");
+        browser.choose("#frame", "the body only");
         explain("{ \"groupId\": \"<script>document.title='x'</script>\", \"generationId\": 1, \"memberId\": \"m\","
                 + " \"groupInstanceId\": \"<img src=x onerror=document.title='y'>\" }");
 

@@ -157,7 +157,7 @@ class MessageTest {
         assertEquals("08 62 69 6c 6c 69 6e 67", String.join(" ", browser.visibleTexts("#request .grid .on")));
         assertEquals(List.of("GroupId"), markedRows());
         assertTrue(
-                detail().contains("Compact, because version 4 is flexible (3+): the length is an unsigned varint"),
+                detail().contains("Compact, because version 4 is flexible (3+): an unsigned varint holds the length"),
                 detail());
 
         browser.hover(browser.element("#request h2"));
@@ -206,10 +206,10 @@ class MessageTest {
         browser.press(Keys.ENTER);
         browser.hover(row("GroupId"));
         assertEquals(List.of("TransactionalId"), markedRows());
-        assertTrue(detail().contains("Release (Escape)"), detail());
+        assertTrue(detail().contains("Unpin (Escape)"), detail());
 
         browser.press(Keys.ESCAPE);
-        assertFalse(detail().contains("Release (Escape)"), detail());
+        assertFalse(detail().contains("Unpin (Escape)"), detail());
         browser.hover(row("Frame"));
         assertEquals(List.of("Frame"), markedRows());
     }
@@ -266,11 +266,11 @@ class MessageTest {
         browser.hover(cells.get(cells.size() - 1));
 
         assertTrue(
-                detail().contains("Left out, because it holds its default: ClusterId, tag 0, string, default null."),
+                detail().contains("Omitted because it has its default value: ClusterId, tag 0, string, default null."),
                 detail());
         message = "#request";
         browser.hover(line("{ \"name\": \"ClusterId\""));
-        assertTrue(detail().contains("a tagged field that holds its default is left out"), detail());
+        assertTrue(detail().contains("a tagged field with its default value is omitted"), detail());
         browser.hover(line("{ \"name\": \"HighWatermark\""));
         assertTrue(detail().contains("This version does not have the field."), detail());
         assertTrue(line("{ \"name\": \"HighWatermark\"").getText().endsWith("not in v17"));

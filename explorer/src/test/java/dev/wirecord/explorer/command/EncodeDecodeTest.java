@@ -98,7 +98,7 @@ class EncodeDecodeTest {
 
         Run latin = Run.withInput(json.getBytes(StandardCharsets.ISO_8859_1), "encode", "Heartbeat");
         assertEquals("", latin.expect(1).out());
-        assertTrue(latin.err().startsWith("wirecord: Line 2, column 15: the byte fc is not UTF-8."), latin.err());
+        assertTrue(latin.err().startsWith("wirecord: Line 2, column 15: the byte fc is not valid UTF-8."), latin.err());
     }
 
     @Test

@@ -53,10 +53,10 @@ class ErrorCommandTest {
     @Test
     void namesWhatMayHaveBeenMeant() {
         assertEquals(
-                "wirecord: no error has the code 999; wirecord error lists them\n",
+                "wirecord: unknown error code 999; wirecord error lists them\n",
                 Run.of("error", "999").expect(2).err());
         assertEquals(
-                "wirecord: no error is named NOT_CORDINATOR; did you mean NOT_COORDINATOR?\n",
+                "wirecord: unknown error NOT_CORDINATOR; did you mean NOT_COORDINATOR?\n",
                 Run.of("error", "NOT_CORDINATOR").expect(2).err());
     }
 
@@ -110,8 +110,9 @@ class ErrorCommandTest {
     @ValueSource(strings = {"-185", "Local: Message timed out"})
     void errorsOfAClientAloneAreNoneOfKafka(String text) {
         assertEquals(
-                "wirecord: " + text + " is an error of librdkafka itself: no broker has sent it, and Kafka's protocol"
-                        + " does not have it\n",
+                "wirecord: " + text
+                        + " is a local error of librdkafka: it is not part of the Kafka protocol, and no broker"
+                        + " returns it\n",
                 Run.of("error", text).expect(2).err());
     }
 

@@ -112,12 +112,12 @@ class ExplainCommandTest {
         assertTrue(missing.err().startsWith("wirecord: there is no file requst.bin"), missing.err());
         assertTrue(Run.of("explain", "./cafe").expect(1).err().startsWith("wirecord: there is no file ./cafe"));
         assertEquals(
-                "wirecord: Line 1, column 8: \"g\" is not a hex digit, and the byte before it has one digit only.\n",
+                "wirecord: Line 1, column 8: \"g\" is not a hex digit, and the preceding byte has only one digit.\n",
                 Run.of("explain", "00.00.0g").expect(1).err());
         // The tests run in the folder of the module, which has one named src.
         assertTrue(Run.of("explain", "src").expect(1).err().startsWith("wirecord: src contains no log segments"));
         assertEquals(
-                "wirecord: Line 1, column 2: \"l\" is not a hex digit, and the byte before it has one digit only.\n",
+                "wirecord: Line 1, column 2: \"l\" is not a hex digit, and the preceding byte has only one digit.\n",
                 Run.of("explain", "AlterConfigs").expect(1).err());
     }
 
@@ -144,7 +144,7 @@ class ExplainCommandTest {
         byte[] cut = Arrays.copyOf(HEARTBEAT, 25);
         Run run = Run.of("explain", hex(cut)).expect(1);
 
-        assertTrue(run.out().contains("The frame says that it has 32 bytes and 21 are there"), run.out());
+        assertTrue(run.out().contains("The frame size is 32, but only 21 bytes follow"), run.out());
         assertTrue(
                 run.out().contains("Invalid bytes: generationId, byte 0x0017: expected an int32 (2 bytes left)."),
                 run.out());
@@ -202,7 +202,7 @@ class ExplainCommandTest {
         // size 12, correlation id 7, no tagged fields, throttle time 0, error code 1, no tagged fields
         Run run = Run.of("explain", "0000000c 00000007 00 00000000 0001 00").expect(1);
 
-        assertTrue(run.out().contains("They would be a valid response for "), run.out());
+        assertTrue(run.out().contains("The bytes are a valid response for "), run.out());
         assertTrue(run.out().contains("Heartbeat v4"), run.out());
     }
 
@@ -267,7 +267,7 @@ class ExplainCommandTest {
                 .out();
 
         assertTrue(out.contains("ProduceRequest v2"), out);
-        assertTrue(out.contains("the schema is that of Kafka 3.9"), out);
+        assertTrue(out.contains("the schema is from Kafka 3.9"), out);
     }
 
     @Test

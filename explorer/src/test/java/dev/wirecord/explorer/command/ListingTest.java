@@ -73,7 +73,7 @@ class ListingTest {
         assertTrue(Run.of("apis", "--kafka", "3.60")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: there is no release 3.60 of Kafka here; there are 0.10.2, "));
+                .startsWith("wirecord: unknown Kafka release 3.60; known releases are 0.10.2, "));
     }
 
     @Test
@@ -149,9 +149,9 @@ class ListingTest {
         Run run = Run.of("schema", "Metdata").expect(2);
 
         assertEquals("", run.out());
-        assertEquals("wirecord: no API or message is named Metdata; did you mean Metadata?\n", run.err());
+        assertEquals("wirecord: unknown API or message Metdata; did you mean Metadata?\n", run.err());
         assertEquals(
-                "wirecord: no API has the key 999; wirecord apis lists them\n",
+                "wirecord: unknown API key 999; wirecord apis lists them\n",
                 Run.of("versions", "999").expect(2).err());
         assertEquals(
                 "wirecord: ControlledShutdownRequest is retired and has no versions any more: This request was removed"

@@ -70,7 +70,7 @@ class OwnOutputTest {
         String shown =
                 Run.of("explain", HexFormat.of().formatHex(groups)).expect(0).out();
 
-        assertTrue(Run.withInput(shown, "explain").expect(1).err().contains("stands for bytes that were left out"));
+        assertTrue(Run.withInput(shown, "explain").expect(1).err().contains("is a placeholder for omitted bytes"));
     }
 
     @Test
@@ -79,7 +79,7 @@ class OwnOutputTest {
         String half = decoded.err() + decoded.out().substring(0, 30);
 
         assertEquals(
-                "wirecord: Line 2, column 1: This JSON is not whole: it may have been cut off.\n",
+                "wirecord: Line 2, column 1: This JSON is incomplete: it may be truncated.\n",
                 Run.withInput(half, "explain").expect(1).err());
     }
 

@@ -115,7 +115,7 @@ class RecordOptionsTest {
                     "version " + 0x7b7d,
                     "unsupported version; the data has version 2, supported versions are 0-1",
                     "2 trailing bytes; the data has version 0",
-                    "item: a string of 3 bytes",
+                    "item: string length 3 exceeds the remaining bytes",
                     "too short");
             assertEquals(
                     5,

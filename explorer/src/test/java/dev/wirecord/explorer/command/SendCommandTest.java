@@ -229,7 +229,7 @@ class SendCommandTest {
                         .expect(1)
                         .err());
         assertEquals(
-                "wirecord: no API is named Metdata; did you mean Metadata?\n",
+                "wirecord: unknown API Metdata; did you mean Metadata?\n",
                 send("Metdata").expect(2).err());
         assertTrue(send("ControlledShutdown").expect(2).err().contains(" is retired "));
     }

@@ -135,7 +135,7 @@ class ExplainPageTest {
 
     @Test
     void saysWhatIsWrongWithJson() throws Exception {
-        assertTrue(browser.explain("{}", "", "", "no").body().contains("JSON does not say which message it is"));
+        assertTrue(browser.explain("{}", "", "", "no").body().contains("JSON does not identify its message type"));
         String missing = browser.explain("{ \"throttleTimeMs\": 0 }", "AddOffsetsToTxnResponse", "4", "no")
                 .body();
         assertTrue(missing.contains("errorCode"), missing);
@@ -160,7 +160,10 @@ class ExplainPageTest {
         String html = browser.explain("00000011 0019 0004 00000000 0000 00 05 6162", "", "", "yes")
                 .body();
 
-        assertTrue(html.contains("transactionalId, byte 0x0010: a string of 4 bytes (2 bytes left)"), html);
+        assertTrue(
+                html.contains(
+                        "transactionalId, byte 0x0010: string length 4 exceeds the remaining bytes (2 bytes left)"),
+                html);
         assertTrue(html.contains("class=\"s-request-body wrong\""), html);
         assertTrue(html.contains("class=\"s-header\""), html);
     }
@@ -198,7 +201,7 @@ class ExplainPageTest {
         assertTrue(browser.explain("00", "AddOffsetsToTxnResponse", "99", "no")
                 .body()
                 .contains("has versions 0-4, not 99."));
-        assertTrue(browser.explain("00", "Nothing", "", "no").body().contains("There is no message"));
+        assertTrue(browser.explain("00", "Nothing", "", "no").body().contains("Unknown message"));
         for (String field : new String[] {"message", "version", "frame"}) {
             Markup.requireOurs(browser.post("/explain.html", "input=00&" + field + "=" + PageClient.encode(HOSTILE))
                     .body());
@@ -299,6 +302,6 @@ class ExplainPageTest {
                 browser.upload(hex.getBytes(StandardCharsets.US_ASCII)).body());
         assertTrue(browser.upload("{}".getBytes(StandardCharsets.US_ASCII))
                 .body()
-                .contains("JSON does not say which message"));
+                .contains("JSON does not identify its message type"));
     }
 }

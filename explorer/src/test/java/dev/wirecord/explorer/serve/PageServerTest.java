@@ -112,7 +112,7 @@ class PageServerTest {
         String hostile =
                 browser.get("/search.html?q=" + PageClient.encode(HOSTILE)).body();
         Markup.requireOurs(hostile);
-        assertTrue(hostile.contains("Nothing has such a name."), hostile);
+        assertTrue(hostile.contains("No results."), hostile);
     }
 
     /** The answer to a request as it is written here, which no client would send. */

@@ -24,10 +24,10 @@ class IntroTest {
     @Test
     void ofAFlexibleVersionWithoutArrays() {
         assertEquals(
-                "The smallest request and response of version 4 in which every field can be seen: numbers are zero,"
-                        + " strings and byte arrays are empty. Version 4 is flexible: lengths of strings, byte arrays and"
-                        + " arrays are compact, an unsigned varint that is one more than the length, and the number of its"
-                        + " tagged fields ends every struct. Sizes include the int32 size prefix.",
+                "The smallest request and response of version 4 in which every field is visible: numbers are zero,"
+                        + " strings and byte arrays are empty. Version 4 is flexible: strings, byte arrays and"
+                        + " arrays have a compact length (the length plus one, as an unsigned varint), and every"
+                        + " struct ends with its number of tagged fields. Sizes include the int32 size prefix.",
                 intro("AddOffsetsToTxn", 4));
     }
 

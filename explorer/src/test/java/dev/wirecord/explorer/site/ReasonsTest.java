@@ -53,19 +53,19 @@ class ReasonsTest {
                 reasons(body("FindCoordinatorRequest", 0, "0001 61"), "Key"));
         assertEquals(
                 List.of(
-                        "Compact, because version 3 is flexible (3+): the length is an unsigned varint, one more than the"
-                                + " number of bytes.",
+                        "Compact, because version 3 is flexible (3+): an unsigned varint holds the length in bytes"
+                                + " plus one.",
                         "The field is in versions 0-3 of 0-6."),
                 reasons(body("FindCoordinatorRequest", 3, "02 61 00 00"), "Key"));
         List<Part> many = body("FindCoordinatorRequest", 4, "00 02 02 61 00");
         assertEquals(
-                "Compact, because version 4 is flexible (3+): the number of elements is an unsigned varint, one more than"
-                        + " it is, and 0 would mean null.",
+                "Compact, because version 4 is flexible (3+): an unsigned varint holds the number of elements plus"
+                        + " one, and 0 would mean null.",
                 reasons(many, "CoordinatorKeys").get(0));
         assertEquals(
                 List.of(
-                        "Compact, because version 4 is flexible (3+): the length is an unsigned varint, one more than the"
-                                + " number of bytes."),
+                        "Compact, because version 4 is flexible (3+): an unsigned varint holds the length in bytes"
+                                + " plus one."),
                 reasons(many, "[0]"));
     }
 
@@ -93,17 +93,19 @@ class ReasonsTest {
                 "The number of elements is an int32, and -1 means null.",
                 reasons(body("MetadataRequest", 1, "ffffffff"), "Topics").get(0));
         // ConsumerGroupHeartbeat v0 has many nullable fields; Assignment of its response is a nullable struct.
-        assertTrue(reasons(
-                        body(
-                                "ConsumerGroupHeartbeatResponse",
-                                0,
-                                // throttle, error, message null, member id null, epoch, interval, assignment absent,
-                                // tags
-                                "00000000 0000 00 00 00000000 00000000 ff 00"),
-                        "Assignment")
-                .contains(
-                        "The struct may be null in this version, so a marker comes first: an int8, 1 for a struct that"
-                                + " is there and -1 for null."));
+        assertTrue(
+                reasons(
+                                body(
+                                        "ConsumerGroupHeartbeatResponse",
+                                        0,
+                                        // throttle, error, message null, member id null, epoch, interval, assignment
+                                        // absent,
+                                        // tags
+                                        "00000000 0000 00 00 00000000 00000000 ff 00"),
+                                "Assignment")
+                        .contains(
+                                "The struct may be null in this version, so a marker comes first: an int8, 1 for"
+                                        + " present and -1 for null."));
     }
 
     @Test
@@ -111,8 +113,9 @@ class ReasonsTest {
         // ApiVersions response v3 without any tagged field: error, no APIs, throttle, tags.
         List<String> omitted = reasons(body("ApiVersionsResponse", 3, "0000 01 00000000 00"), "tagged_fields");
         assertTrue(
-                omitted.contains("Left out, because it holds its default: FinalizedFeaturesEpoch, tag 1, int64, default"
-                        + " -1."),
+                omitted.contains(
+                        "Omitted because it has its default value: FinalizedFeaturesEpoch, tag 1, int64, default"
+                                + " -1."),
                 omitted.toString());
 
         // The same with the epoch, 7, and a tag 9 that nobody knows.
@@ -120,10 +123,10 @@ class ReasonsTest {
         assertTrue(
                 reasons(sent, "tagged_fields").stream().noneMatch(reason -> reason.contains("FinalizedFeaturesEpoch")));
         assertEquals(
-                "A tagged field is written only when it does not hold its default, which is -1.",
+                "A tagged field is written only if it differs from its default, which is -1.",
                 reasons(sent, "FinalizedFeaturesEpoch").get(0));
         assertEquals(
-                List.of("The schema has no such tag in version 3. Its size says how far to skip."),
+                List.of("The schema has no such tag in version 3. Readers use its size to skip it."),
                 reasons(sent, "tag 9"));
     }
 
@@ -141,7 +144,7 @@ class ReasonsTest {
                 MessageViews.of(registry, "request", "Request", request).parts();
         assertTrue(
                 reasons(parts, "RequestHeader")
-                        .contains("Version 3 is flexible (3+), and so is its header, v2: a tag" + " section ends it."),
+                        .contains("Version 3 is flexible (3+), and so is its header, v2: it ends with a tag section."),
                 parts.toString());
         assertTrue(reasons(parts, "client_id")
                 .get(0)
@@ -162,20 +165,19 @@ class ReasonsTest {
 
         assertEquals(
                 List.of(
-                        "Compact, because version 9 is flexible (9+): the length is an unsigned varint, one more than the"
-                                + " number of bytes, and 0 means null."),
+                        "Compact, because version 9 is flexible (9+): an unsigned varint holds the length in bytes"
+                                + " plus one, and 0 means null."),
                 reasons(parts, "Records"));
         assertEquals(
                 List.of(
-                        "A batch is sent, stored and fetched in this one form, whatever the version of the message around"
-                                + " it."),
+                        "A batch is produced, stored and fetched in the same format, whatever the version of the"
+                                + " enclosing message."),
                 parts.stream()
                         .filter(part -> part.type().equals("RecordBatch"))
                         .findFirst()
                         .orElseThrow()
                         .reasons());
-        assertEquals(
-                List.of("Four bytes in every version, not signed, the most significant first."), reasons(parts, "crc"));
+        assertEquals(List.of("Four bytes in every version, unsigned, big-endian."), reasons(parts, "crc"));
     }
 
     /** A JoinGroup request of one member, whose metadata is a subscription of version 1. */
@@ -191,7 +193,7 @@ class ReasonsTest {
 
         assertEquals("message v1", part(parts, "ConsumerProtocolSubscription").type());
         assertEquals(
-                List.of("These bytes are a message of Kafka's own, which has versions of its own."),
+                List.of("These bytes are an embedded Kafka message, which is versioned separately."),
                 reasons(parts, "ConsumerProtocolSubscription"));
         assertEquals(List.of("The length is an int32, and -1 means null."), reasons(parts, "UserData"));
         assertEquals(
@@ -203,7 +205,7 @@ class ReasonsTest {
     @Test
     void whatIsWrongComesFirst() {
         assertEquals(
-                "Reading stopped at byte 0x0002: a string of 5 bytes.",
+                "Decoding stopped at byte 0x0002: string length 5 exceeds the remaining bytes.",
                 reasons(body("FindCoordinatorRequest", 0, "0005 61"), "Key").get(0));
     }
 }

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class BrowserExplainer {
 
     private static final String JSON =
-            "This is JSON. \"wirecord encode\" makes bytes of it, and the page of \"wirecord serve\" explains it.";
+            "This is JSON. \"wirecord encode\" serializes it, and the page of \"wirecord serve\" explains it.";
 
     /** Each byte is a cell that a browser has to lay out. */
-    private static final int MOST_CELLS = 16 * 1024;
+    private static final int MAX_CELLS = 16 * 1024;
 
     /** How many messages of more bytes than that are shown at first. */
-    private static final int MOST_MESSAGES = 10;
+    private static final int MAX_MESSAGES = 10;
 
     private final CodecRegistry registry;
     private final InputReader reader;
@@ -78,7 +78,7 @@ final class BrowserExplainer {
                             given,
                             registry,
                             explainers,
-                            isWhole || bytes.length <= MOST_CELLS ? Integer.MAX_VALUE : MOST_MESSAGES)
+                            isWhole || bytes.length <= MAX_CELLS ? Integer.MAX_VALUE : MAX_MESSAGES)
                     : withNotes(VersionPrefix.explain(chosen, bytes, isFrame, registry, explainers), given);
             String html = Markup.page(found.notes(), MessageViews.ofAll(registry, found.messages(), longestWhole));
             return new Explained(given, html, found.isCutShort());

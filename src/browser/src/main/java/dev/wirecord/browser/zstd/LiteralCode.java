@@ -9,7 +9,7 @@ final class LiteralCode {
     private static final int LONGEST = 11;
     private static final int WEIGHTS_LOG = 6;
     private static final int DIRECT = 128;
-    private static final int MOST_SYMBOLS = 256;
+    private static final int MAX_SYMBOLS = 256;
 
     private final int longest;
     private final byte[] symbols;
@@ -24,7 +24,7 @@ final class LiteralCode {
     /** Reads the weights of the symbols: a word is the shorter the higher it is. */
     static LiteralCode read(Source in) throws IOException {
         int header = in.next();
-        byte[] weights = new byte[MOST_SYMBOLS];
+        byte[] weights = new byte[MAX_SYMBOLS];
         int count;
         if (header >= DIRECT) {
             count = header - DIRECT + 1;
@@ -47,7 +47,7 @@ final class LiteralCode {
         int[] states = {table.first(bits), table.first(bits)};
         int count = 0;
         while (bits.left() >= 0) {
-            if (count >= MOST_SYMBOLS - 2) {
+            if (count >= MAX_SYMBOLS - 2) {
                 throw ZstdErrors.corrupt();
             }
             int turn = count & 1;

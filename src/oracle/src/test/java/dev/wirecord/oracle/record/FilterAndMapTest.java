@@ -141,7 +141,7 @@ class FilterAndMapTest {
                 assertThrows(CorruptBatchException.class, () -> log.map(record -> record.withKey(null)));
 
         assertTrue(
-                error.getMessage().contains("the checksum of the inner message does not match its bytes"),
+                error.getMessage().contains("checksum mismatch in the inner message"),
                 error.getMessage());
         assertEquals(0, error.recordIndex().orElseThrow());
     }

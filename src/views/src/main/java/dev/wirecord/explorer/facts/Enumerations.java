@@ -5,7 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** The numbers in Kafka's messages that have names. */
+/** The enumerations used in Kafka's messages. */
 public final class Enumerations {
 
     // Kafka's tables are copied once, because explanations look them up for every number.

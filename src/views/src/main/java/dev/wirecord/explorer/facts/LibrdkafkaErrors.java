@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The errors of brokers in the words of librdkafka, which do not always have their names. */
+/** Maps librdkafka's descriptions of broker errors, which do not always include the error name, to error codes. */
 public final class LibrdkafkaErrors {
 
     private static final Pattern SENTENCE = Pattern.compile("Broker: (.*)", Pattern.DOTALL);

@@ -10,7 +10,7 @@ import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import java.util.Optional;
 
-/** Puts the names of numbers into explanations. */
+/** Adds the names of enumeration values to message trees. */
 public final class NamedNumbers {
 
     /** The field that holds the number of an API, whatever it is in. */

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Looks through the messages of a registry, and through Kafka's errors. */
+/** Searches the messages of a registry and Kafka's errors. */
 public final class Finder {
 
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)\\s+");

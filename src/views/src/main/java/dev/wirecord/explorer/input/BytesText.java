@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads bytes from any text that people have of them. Each form has a reader of its own, which takes the whole text or none of
- * it; those that know their form for certain are asked first.
+ * Parses bytes from any supported text format. Each format has a parser that accepts the whole text or none of it;
+ * parsers with unambiguous formats are tried first.
  */
 public final class BytesText {
 

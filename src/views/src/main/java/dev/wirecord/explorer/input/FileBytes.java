@@ -6,7 +6,7 @@ import dev.wirecord.explorer.input.text.TextLines;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The bytes that a file or a pipe brings: as they are, or what the text in it stands for. */
+/** The input from a file or pipe: raw bytes, or the bytes that its text encodes. */
 final class FileBytes {
 
     /** A text is hex with a mistake, and no other text, when of four letters three or more are hex digits. */

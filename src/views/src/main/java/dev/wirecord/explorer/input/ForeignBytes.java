@@ -25,9 +25,9 @@ public record ForeignBytes(String name, String advice) {
     private static final int BATCH_OVERHEAD = 12;
 
     private static final String HTTP = "GET |POST |PUT |HEAD |OPTIONS |CONNECT |HTTP/1.|PRI * HTTP/2";
-    private static final String LIST_FILE = "\"wirecord explain -f FILE\" lists what it has.";
+    private static final String LIST_FILE = "\"wirecord explain -f FILE\" lists its contents.";
     private static final String PLAIN_LISTENER =
-            "The port speaks TLS. Capture the decrypted bytes, or those of a listener without TLS.";
+            "The listener uses TLS. Capture the decrypted bytes, or use a listener without TLS.";
 
     /** What the bytes are; empty when they do not begin like anything known. */
     public static Optional<ForeignBytes> of(byte[] bytes) {
@@ -51,7 +51,7 @@ public record ForeignBytes(String name, String advice) {
             case TLS_ALERT ->
                 Optional.of(new ForeignBytes(
                         "a TLS alert",
-                        PLAIN_LISTENER + " An alert also answers a client that does not speak TLS itself."));
+                        PLAIN_LISTENER + " A TLS listener also responds to a plaintext client with an alert."));
             case TLS_DATA -> Optional.of(new ForeignBytes("TLS data, encrypted", PLAIN_LISTENER));
             default -> Optional.empty();
         };
@@ -64,10 +64,11 @@ public record ForeignBytes(String name, String advice) {
     private static Optional<ForeignBytes> http(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, 20), StandardCharsets.ISO_8859_1);
         return Arrays.stream(HTTP.split("\\|")).anyMatch(start::startsWith)
-                ? Optional.of(new ForeignBytes(
-                        "HTTP",
-                        "This is from a web client or proxy, not from a Kafka client. A broker takes the first four"
-                                + " letters for the size of a frame and closes the connection."))
+                ? Optional.of(
+                        new ForeignBytes(
+                                "HTTP",
+                                "This is from a web client or proxy, not from a Kafka client. A broker reads the"
+                                        + " first four characters as the frame size and closes the connection."))
                 : Optional.empty();
     }
 
@@ -85,7 +86,7 @@ public record ForeignBytes(String name, String advice) {
             return Optional.of(new ForeignBytes("a capture file", LIST_FILE));
         }
         if (startsWith(bytes, 0x1f, 0x8b)) {
-            return Optional.of(new ForeignBytes("gzip", "Unpack it first."));
+            return Optional.of(new ForeignBytes("gzip", "Decompress it first."));
         }
         return Optional.empty();
     }
@@ -129,10 +130,11 @@ public record ForeignBytes(String name, String advice) {
                         : token.matches("[nyp],.*n=.*,r=.*") ? "SCRAM" : null;
         return mechanism == null
                 ? Optional.empty()
-                : Optional.of(new ForeignBytes(
-                        "a raw SASL " + mechanism + " token",
-                        "After SaslHandshake v0 tokens travel without a request header. They hold secrets: do not pass"
-                                + " them on."));
+                : Optional.of(
+                        new ForeignBytes(
+                                "a raw SASL " + mechanism + " token",
+                                "After SaslHandshake v0, tokens are sent without a request header. They contain"
+                                        + " credentials: do not share them."));
     }
 
     private static int int32(byte[] bytes, int offset) {
@@ -150,21 +152,23 @@ public record ForeignBytes(String name, String advice) {
                 ? Optional.of(
                         new ForeignBytes(
                                 "record batches without a message around them, as in a log segment",
-                                "They are the value of a records field, in a Produce request or a Fetch response. Of a log segment, \"wirecord explain -f FILE\" lists the records."))
+                                "They are the value of a records field, in a Produce request or a Fetch response."
+                                        + " For a log segment, \"wirecord explain -f FILE\" lists the records."))
                 : Optional.empty();
     }
 
     private static Optional<ForeignBytes> text(byte[] bytes) {
         if (bytes.length == 0) {
             return Optional.of(
-                    new ForeignBytes("nothing", "Give hex digits, a file with -f, or bytes on standard input."));
+                    new ForeignBytes("nothing", "Pass hex digits, a file with -f, or bytes on standard input."));
         }
         return SavedText.beginning(bytes)
-                .map(text -> JsonSign.isIn(text)
-                        ? new ForeignBytes("JSON", "wirecord encode makes the bytes of a message from it.")
-                        : new ForeignBytes(
-                                "plain text",
-                                "It is neither hex nor a Kafka message: its first four letters would be the size of a"
-                                        + " frame of more than 500 MB."));
+                .map(
+                        text -> JsonSign.isIn(text)
+                                ? new ForeignBytes("JSON", "wirecord encode serializes it as a message.")
+                                : new ForeignBytes(
+                                        "plain text",
+                                        "It is neither hex nor a Kafka message: its first four characters would be a"
+                                                + " frame size above 500 MB."));
     }
 }

@@ -11,7 +11,7 @@ import dev.wirecord.explorer.json.JsonSign;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what people give: bytes in any form, also those of packets, and messages that a program has logged. */
+/** Reads user input: bytes in any format, including packets, and logged messages. */
 public final class InputReader {
 
     private final List<BytesForm> logs;

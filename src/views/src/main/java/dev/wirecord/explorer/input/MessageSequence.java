@@ -27,8 +27,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Explains frame after frame, as long as they are sound: requests, and responses, whose request says what they are when it was given,
- * too. It has no hold on what it has explained: there may be many.
+ * Explains consecutive frames while they are valid. A response is identified by its request if that is in the input.
+ * Explained frames are not retained, because there may be many.
  */
 public final class MessageSequence implements Iterator<Recognition> {
 
@@ -41,10 +41,10 @@ public final class MessageSequence implements Iterator<Recognition> {
 
     /** What there is to say of a message that only an older Kafka has. */
     public static final String OLDER =
-            "Kafka 4 no longer has this version: the schema is that of Kafka " + OlderKafka.RELEASE + ".";
+            "Kafka 4 no longer supports this version: the schema is from Kafka " + OlderKafka.RELEASE + ".";
 
     /** How many packets of a message may be there without its beginning. */
-    private static final int MOST_PIECES = 1000;
+    private static final int MAX_PIECES = 1000;
 
     private final CodecRegistry registry;
     private final Explainers explainers;
@@ -104,7 +104,7 @@ public final class MessageSequence implements Iterator<Recognition> {
             return new Recognition(
                     "the end of a message",
                     null,
-                    List.of("Its beginning is not there, as where a dump begins in the middle of a connection."));
+                    List.of("Its beginning is missing, as when a dump starts in mid-connection."));
         }
         // What is behind bytes that are no frame cannot be told.
         byte[] rest = channel.rest();
@@ -118,7 +118,7 @@ public final class MessageSequence implements Iterator<Recognition> {
      */
     private boolean findsBeginning(ByteChannel channel) {
         int before = channel.position();
-        for (int tries = 0; tries < MOST_PIECES && channel.skipPiece(); tries++) {
+        for (int tries = 0; tries < MAX_PIECES && channel.skipPiece(); tries++) {
             byte[] frame = channel.frame();
             MessageTree request = explainers.of(registry, frame.length).request(ByteBuffer.wrap(frame));
             if (request.isSound() || isAnswer(channel, frame)) {

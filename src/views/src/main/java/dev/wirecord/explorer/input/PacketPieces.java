@@ -6,7 +6,7 @@ import dev.wirecord.net.capture.LoosePackets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes off the headers of packets, where what was given begins with them. */
+/** Strips the packet headers from input that starts with them. */
 public final class PacketPieces {
 
     private PacketPieces() {}
@@ -38,7 +38,7 @@ public final class PacketPieces {
         }
         List<String> notes = new ArrayList<>(given.notes());
         if (read.missingBytes() > 0) {
-            notes.add(read.missingBytes() + " bytes are missing, because packets are, or were cut.");
+            notes.add(read.missingBytes() + " bytes are missing because packets were lost or truncated.");
         }
         String form = packets.size() == 1 ? "a packet" : packets.size() + " packets";
         return new GivenBytes(given.form().isEmpty() ? form : form + " in " + given.form(), pieces, notes);

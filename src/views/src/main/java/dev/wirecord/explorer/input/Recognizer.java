@@ -63,7 +63,8 @@ public final class Recognizer {
     /** What may help with a frame that is not sound as the response that it was said to be. */
     public static List<String> advice(CodecRegistry registry, byte[] bytes) {
         List<String> advice = new ArrayList<>();
-        ForeignBytes.of(bytes).ifPresent(found -> advice.add("They look like " + found.name() + ". " + found.advice()));
+        ForeignBytes.of(bytes)
+                .ifPresent(found -> advice.add("The bytes look like " + found.name() + ". " + found.advice()));
         sizeAdvice(bytes).ifPresent(advice::add);
         new ResponseFinder(registry).advice(bytes).ifPresent(advice::add);
         return advice;
@@ -71,14 +72,14 @@ public final class Recognizer {
 
     private static Optional<String> sizeAdvice(byte[] bytes) {
         if (bytes.length < SIZE_PREFIX) {
-            return Optional.of("A frame begins with four bytes for its size; there "
-                    + (bytes.length == 1 ? "is" : "are") + " only " + bytes.length + ".");
+            return Optional.of("A frame starts with a 4-byte size prefix, but the input has only " + bytes.length
+                    + (bytes.length == 1 ? " byte." : " bytes."));
         }
         long size = ByteBuffer.wrap(bytes).getInt();
         long there = bytes.length - SIZE_PREFIX;
         return size > there && size < LONGEST_TO_TRY * 100L
-                ? Optional.of("The frame says that it has " + size + " bytes and " + there
-                        + " are there: the rest was cut off, or came in a later packet.")
+                ? Optional.of("The frame size is " + size + ", but only " + there
+                        + " bytes follow: the frame is truncated, or continues in a later packet.")
                 : Optional.empty();
     }
 

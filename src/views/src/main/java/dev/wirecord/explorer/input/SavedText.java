@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Text as editors and shells save it: in UTF-8, or in the UTF-8, UTF-16 or UTF-32 that a byte order mark says. UTF-16
- * without a mark is known by the zero beside its first letter.
+ * Decodes text saved by editors and shells: UTF-8 by default, or UTF-8, UTF-16 or UTF-32 according to a byte order
+ * mark. UTF-16 without a mark is detected by the zero byte in its first character.
  */
 public final class SavedText {
 
@@ -159,7 +159,7 @@ public final class SavedText {
 
     private static String malformed(byte[] wrong, Charset charset) {
         String hex = HexFormat.ofDelimiter(" ").formatHex(wrong);
-        String found = (wrong.length == 1 ? "the byte " + hex + " is" : "the bytes " + hex + " are") + " not "
+        String found = (wrong.length == 1 ? "the byte " + hex + " is" : "the bytes " + hex + " are") + " not valid "
                 + charset.name() + ".";
         String otherwise = new String(wrong, WINDOWS_1252);
         return charset.equals(StandardCharsets.UTF_8) && otherwise.indexOf(REPLACEMENT) < 0

@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.input;
 
-/** Which side of a connection has sent bytes. Neither is known to be the client. */
+/** The side of a connection that sent some bytes. It is not known which side is the client. */
 public enum Speaker {
     /** Nobody says. */
     UNKNOWN,

@@ -2,7 +2,7 @@ package dev.wirecord.explorer.json;
 
 import java.util.regex.Pattern;
 
-/** Tells JSON from other texts, without the classes that read it, which are larger than all else in a browser. */
+/** Detects JSON without the JSON parser, which would be larger than the rest of the browser script. */
 public final class JsonSign {
 
     /**

@@ -17,9 +17,9 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 
 /**
- * A message as JSON to begin with: every field of the version with its default. What has parts is there even where its
- * default is null, and every list has one element, so that people see what they may fill in. {@link JsonEncoder} takes it as
- * it is.
+ * Generates a JSON template for a message, with every field of the version at its default. Nested structures are
+ * present even if their default is null, and every array has one element, so that users see what they can set. {@link
+ * JsonEncoder} accepts it unchanged.
  */
 public final class JsonTemplate {
 

@@ -3,7 +3,7 @@ package dev.wirecord.explorer.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.schema.FieldSchema;
 
-/** Turns numbers in JSON into their names. */
+/** Replaces enumeration values in JSON with their names. */
 public final class NumberNames {
 
     private NumberNames() {}

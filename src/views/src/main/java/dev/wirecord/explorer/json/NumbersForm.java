@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.json;
 
-/** What stands in JSON for a number that has a name. */
+/** The JSON representation of enumeration values. */
 public enum NumbersForm {
     /** The number, as kafka-clients' JSON converters write it. */
     NUMBER,

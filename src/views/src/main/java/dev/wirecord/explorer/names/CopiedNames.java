@@ -2,7 +2,7 @@ package dev.wirecord.explorer.names;
 
 import java.util.regex.Pattern;
 
-/** Names as people copy them from logs, code and files, with what stands around them there. */
+/** Strips the surrounding text from names copied from logs, code and files. */
 final class CopiedNames {
 
     private static final Pattern AROUND =

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Kafka's errors by what people find in logs and answers: the code, the name, or the exception of a Java client. */
+/** Looks up Kafka errors by code, name or Java client exception, as found in logs and responses. */
 public final class ErrorNames {
 
     /** A code, also behind the word for it, or before the name, as answers are printed. */
@@ -103,14 +103,15 @@ public final class ErrorNames {
         if ((isCode && Integer.parseInt(code.group(1)) <= LOCAL) || text.contains("Local: ")) {
             return new UnknownNameException(
                     text
-                            + " is an error of librdkafka itself: no broker has sent it, and Kafka's protocol does not have it");
+                            + " is a local error of librdkafka: it is not part of the Kafka protocol, and no broker"
+                            + " returns it");
         }
         List<String> names = Arrays.stream(KafkaError.values())
                 .flatMap(error -> Stream.of(error.name(), ErrorOrigin.of(error).exception()))
                 .filter(name -> !name.isEmpty())
                 .toList();
         String question = isCode ? "" : NearestNames.question(name(text), names);
-        return new UnknownNameException((isCode ? "no error has the code " : "no error is named ")
+        return new UnknownNameException((isCode ? "unknown error code " : "unknown error ")
                 + text
                 + (question.isEmpty() ? "; wirecord error lists them" : "; " + question));
     }

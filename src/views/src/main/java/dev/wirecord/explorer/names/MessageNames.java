@@ -133,7 +133,7 @@ public final class MessageNames {
     private static UnknownNameException unknown(String what, String text, List<String> names) {
         boolean isKey = KEY.matcher(CopiedNames.bare(text)).matches();
         String question = isKey ? "" : NearestNames.question(alone(text), names);
-        return new UnknownNameException((isKey ? "no API has the key " + text : "no " + what + " is named " + text)
+        return new UnknownNameException((isKey ? "unknown API key " + text : "unknown " + what + " " + text)
                 + (question.isEmpty() ? "; wirecord apis lists them" : "; " + question));
     }
 }

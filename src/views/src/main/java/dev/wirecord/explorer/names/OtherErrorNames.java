@@ -2,7 +2,7 @@ package dev.wirecord.explorer.names;
 
 import java.util.Map;
 
-/** Names of errors that Kafka itself does not have today. */
+/** Error names that current Kafka does not use. */
 final class OtherErrorNames {
 
     /** Kafka's names of earlier releases, and those of librdkafka, as far as they differ. */

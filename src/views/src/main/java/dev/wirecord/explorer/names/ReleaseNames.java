@@ -4,7 +4,7 @@ import dev.wirecord.net.internal.release.Releases;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The releases of Kafka by what people type: 3.6, v3.6, 3.6.2, kafka_2.13-3.6.2 or latest. */
+/** Parses Kafka release names such as 3.6, v3.6, 3.6.2, kafka_2.13-3.6.2 or latest. */
 public final class ReleaseNames {
 
     /** What stands around a number in the names of jars, images and distributions, as in kafka_2.13-3.6.2 and 2.6.0-cp1. */
@@ -25,6 +25,6 @@ public final class ReleaseNames {
         String typed = AROUND.matcher(text.strip()).replaceAll("");
         return Releases.find(typed)
                 .orElseThrow(() -> new UnknownNameException(
-                        "there is no release " + text + " of Kafka here; there are " + String.join(", ", names)));
+                        "unknown Kafka release " + text + "; known releases are " + String.join(", ", names)));
     }
 }

@@ -4,7 +4,7 @@ import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.schema.MessageSchema;
 import java.util.OptionalInt;
 
-/** The versions of a message by what people type: 4, v4 or latest. */
+/** Parses message versions such as 4, v4 or latest. */
 public final class VersionNames {
 
     /** Stands for the latest version, whichever that is. */

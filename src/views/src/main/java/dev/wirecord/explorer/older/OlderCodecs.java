@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The requests and responses of Kafka 3.9 that have versions which today's lack. */
+/** Codecs for the Kafka 3.9 requests and responses that have versions which were later removed. */
 final class OlderCodecs implements CodecProvider {
 
     private static final String TODAY = Releases.names().get(Releases.names().size() - 1);

@@ -5,7 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Finds the messages that today's Kafka no longer has. */
+/** Looks up messages that current Kafka no longer supports. */
 public final class OlderKafka {
 
     /** The last release before 4.0 dropped what brokers older than 2.1 speak. */

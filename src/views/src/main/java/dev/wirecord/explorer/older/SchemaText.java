@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Reads a message file of Kafka, which is right: wrong ones have better errors from the processor. */
+/** Parses a Kafka message schema that is known to be valid. The processor has better errors for invalid ones. */
 final class SchemaText {
 
     private static final JsonMapper MAPPER =

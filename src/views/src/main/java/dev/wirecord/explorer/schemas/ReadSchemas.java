@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that {@link WrittenSchemas} has written. The fields of each are read when somebody asks for them. */
+/** Reads the output of {@link WrittenSchemas}. The fields of each message are parsed lazily. */
 public final class ReadSchemas implements CodecProvider {
 
     private final List<SchemaParser> messages = new ArrayList<>();

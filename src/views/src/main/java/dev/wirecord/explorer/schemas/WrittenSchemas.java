@@ -12,8 +12,8 @@ import dev.wirecord.schema.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes schemas as lines of columns with tabs between them: one for each message, and below it one for each field, with a
- * space before it for each struct that it is in. {@link ReadSchemas} reads them.
+ * Serializes schemas as tab-separated lines: one per message, followed by one per field, indented by one space per
+ * enclosing struct. {@link ReadSchemas} reads them.
  */
 public final class WrittenSchemas {
 

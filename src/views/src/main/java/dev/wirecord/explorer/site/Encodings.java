@@ -45,7 +45,7 @@ final class Encodings {
             return "";
         }
         return isCompact(field)
-                ? compactBecause() + "the number of elements is an unsigned varint, one more than it is"
+                ? compactBecause() + "an unsigned varint holds the number of elements plus one"
                         + (field.isNullable(version) ? ", and 0 means null." : ", and 0 would mean null.")
                 : "The number of elements is an int32" + (field.isNullable(version) ? ", and -1 means null." : ".");
     }
@@ -61,7 +61,7 @@ final class Encodings {
         }
         boolean nullable = field.isNullable(version) && !isElement(node);
         if (isCompact(field)) {
-            return compactBecause() + "the length is an unsigned varint, one more than the number of bytes"
+            return compactBecause() + "an unsigned varint holds the length in bytes plus one"
                     + (nullable ? ", and 0 means null." : ".");
         }
         String width = scalar == ScalarType.STRING ? "int16" : "int32";
@@ -90,15 +90,16 @@ final class Encodings {
         return switch (type) {
             case "bool" -> "One byte in every version: 0 is false, 1 is true.";
             case "int8" -> "One byte in every version, signed.";
-            case "int16" -> "Two bytes in every version, signed, the most significant first.";
-            case "uint16" -> "Two bytes in every version, not signed, the most significant first.";
-            case "int32" -> "Four bytes in every version, signed, the most significant first.";
-            case "uint32" -> "Four bytes in every version, not signed, the most significant first.";
-            case "int64" -> "Eight bytes in every version, signed, the most significant first.";
-            case "float64" -> "Eight bytes in every version: an IEEE 754 double, the most significant first.";
-            case "uuid" -> "Sixteen bytes in every version, in the order in which a UUID is written.";
+            case "int16" -> "Two bytes in every version, signed, big-endian.";
+            case "uint16" -> "Two bytes in every version, unsigned, big-endian.";
+            case "int32" -> "Four bytes in every version, signed, big-endian.";
+            case "uint32" -> "Four bytes in every version, unsigned, big-endian.";
+            case "int64" -> "Eight bytes in every version, signed, big-endian.";
+            case "float64" -> "Eight bytes in every version: an IEEE 754 double, big-endian.";
+            case "uuid" -> "Sixteen bytes in every version, in the order of the UUID's text form.";
             case "uvarint" ->
-                "An unsigned varint: seven bits a byte, the lowest first, and the high bit says that more follow.";
+                "An unsigned varint: seven bits per byte, least significant first; the high bit is set if more bytes"
+                        + " follow.";
             case "varint", "varlong" -> "A zig-zag varint: small numbers of either sign take few bytes.";
             default -> "";
         };

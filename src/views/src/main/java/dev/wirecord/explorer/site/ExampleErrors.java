@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides which parts of an example response failed, and with which error: of several elements all but the first, and what
- * has nothing to tell but errors.
+ * Chooses the error codes of an example response. Every array element but the first fails, as does any struct that
+ * reports only errors.
  */
 final class ExampleErrors {
 

@@ -31,15 +31,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes messages like those of a cluster out of their schemas alone. A name has the same value everywhere, so that a response
- * is about what its request asks for.
+ * Generates realistic messages from their schemas. A field name has the same value everywhere, so that a response
+ * matches its request.
  */
 final class ExampleMessage {
 
     private static final int CORRELATION_ID = 42;
     private static final String CLIENT_ID = "billing-1";
     private static final String NULL = "-";
-    private static final int MOST_STRUCTS = 2;
+    private static final int MAX_STRUCTS = 2;
     private static final long TIMESTAMP = 1_767_225_600_000L;
 
     private final CodecRegistry registry;
@@ -164,7 +164,7 @@ final class ExampleMessage {
                 .filter(field -> field.type() instanceof ScalarType)
                 .map(field -> ExampleValues.of(element.name(), field, (ScalarType) field.type())
                         .size())
-                .map(count -> Math.min(count, MOST_STRUCTS))
+                .map(count -> Math.min(count, MAX_STRUCTS))
                 .orElse(1);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Knows what the fields of example messages hold, as texts: what says so is in {@code examples.txt}. */
+/** Looks up the field values of example messages, as text, in {@code examples.txt}. */
 final class ExampleValues {
 
     private static final Map<String, List<String>> VALUES = read();

@@ -30,7 +30,7 @@ final class Intro {
     private List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         sentences.add((subject.isApi() ? "The smallest request and response" : "The smallest message") + " of version "
-                + version + " in which every field can be seen" + rule() + ".");
+                + version + " in which every field is visible" + rule() + ".");
         sentences.add(lengths());
         if (subject.isApi()) {
             sentences.add("Sizes include the int32 size prefix.");
@@ -56,9 +56,9 @@ final class Intro {
     private String lengths() {
         MessageSchema message = subject.first();
         if (message.isFlexible(version)) {
-            return "Version " + version + " is flexible: lengths of strings, byte arrays and arrays are compact, an "
-                    + "unsigned varint that is one more than the length, and the number of its tagged fields ends "
-                    + "every struct.";
+            return "Version " + version
+                    + " is flexible: strings, byte arrays and arrays have a compact length (the length plus one, as"
+                    + " an unsigned varint), and every struct ends with its number of tagged fields.";
         }
         return "Version " + version + " is not flexible: strings have an int16 length, byte arrays and arrays an "
                 + "int32, and there are no tagged fields.";

@@ -37,11 +37,11 @@ final class Reasons {
         List<String> reasons = new ArrayList<>();
         if (node.failure() != null) {
             reasons.add(
-                    "Reading stopped at byte 0x" + Sizes.offset(node.failure().offset()) + ": "
+                    "Decoding stopped at byte 0x" + Sizes.offset(node.failure().offset()) + ": "
                             + node.failure().reason() + ".");
         }
         switch (node.kind()) {
-            case FRAME -> reasons.add("A connection carries one frame after the other; each begins with its length.");
+            case FRAME -> reasons.add("A connection carries a sequence of frames, each prefixed with its size.");
             case HEADER -> header(node, reasons);
             case BODY -> body(reasons);
             case STRUCT -> reasons.add(struct(node));
@@ -52,14 +52,16 @@ final class Reasons {
             case ELEMENT -> reasons.addAll(element(node));
             case FIELD, RECORDS -> reasons.add(encodings.scalar(node));
             case RECORD_BATCH ->
-                reasons.add("A batch is sent, stored and fetched in this one form, whatever the version of the message"
-                        + " around it.");
+                reasons.add(
+                        "A batch is produced, stored and fetched in the same format, whatever the version of the"
+                                + " enclosing message.");
             case RECORD ->
-                reasons.add("A record begins with its length, and counts its timestamp and its offset from those of the"
-                        + " batch.");
+                reasons.add(
+                        "A record starts with its length. Its timestamp and offset are deltas from those of the"
+                                + " batch.");
             case NESTED_MESSAGE ->
-                reasons.add("These bytes are a message of Kafka's own, which has versions of its own.");
-            case ERROR -> reasons.add("From here on the bytes do not fit the schema.");
+                reasons.add("These bytes are an embedded Kafka message, which is versioned separately.");
+            case ERROR -> reasons.add("From here on, the bytes do not match the schema.");
             default -> reasons.add(Encodings.fixed(node.type()));
         }
         numbers(node, reasons);
@@ -69,10 +71,10 @@ final class Reasons {
     }
 
     private void header(MessageNode node, List<String> reasons) {
-        reasons.add("The header tells "
+        reasons.add("The header identifies "
                 + (node.name().startsWith("Request")
-                        ? "which API and version the body is, and a number that the response repeats."
-                        : "which request is answered. It does not tell the API: the client has to remember."));
+                        ? "the API and version of the body, and has a correlation id that the response echoes."
+                        : "the request by its correlation id. It has no API key: the client must track that."));
         if (schema != null) {
             reasons.add(headerVersion(node));
         }
@@ -81,28 +83,28 @@ final class Reasons {
     private String headerVersion(MessageNode node) {
         boolean tagged = node.child(NodeKind.TAG_SECTION).isPresent();
         if (flexible && !tagged) {
-            return "Header " + node.type() + " has no tag section although version " + version + " is flexible: this "
-                    + "response has to be readable before both sides have agreed on versions.";
+            return "Header " + node.type() + " has no tag section although version " + version
+                    + " is flexible: this response must be readable before versions are negotiated.";
         }
         return flexible
                 ? "Version " + version + " is flexible (" + schema.flexible() + "), and so is its header, "
-                        + node.type() + ": a tag section ends it."
+                        + node.type() + ": it ends with a tag section."
                 : "Version " + version + " is not flexible, so its header is " + node.type()
                         + ", without a tag section.";
     }
 
     private void body(List<String> reasons) {
         if (schema != null) {
-            reasons.add("The fields of version " + version + " follow one another in the order of the schema. "
-                    + "Nothing on the wire says their names or types.");
+            reasons.add("The fields of version " + version
+                    + " are written in schema order. Their names and types are not on the wire.");
             reasons.add(flexibility());
         }
     }
 
     private String flexibility() {
         if (flexible) {
-            return "Version " + version + " is flexible (" + schema.flexible() + "): lengths are compact, and a tag "
-                    + "section ends every struct.";
+            return "Version " + version + " is flexible (" + schema.flexible()
+                    + "): lengths are compact, and every struct ends with a tag section.";
         }
         return "Version " + version + " is not flexible ("
                 + (schema.flexible().isNone() ? "none is" : schema.flexible() + " are")
@@ -115,13 +117,13 @@ final class Reasons {
             return "";
         }
         if (field == null || !field.isNullable(version)) {
-            return "A struct adds no bytes of its own: its fields follow at once.";
+            return "A struct adds no bytes of its own: its fields follow directly.";
         }
         return field.isTagged(version)
-                ? "The struct may be null in this version, so a marker comes first: an unsigned varint, 1 for a struct "
-                        + "that is there and 0 for null."
-                : "The struct may be null in this version, so a marker comes first: an int8, 1 for a struct that is "
-                        + "there and -1 for null.";
+                ? "The struct may be null in this version, so a marker comes first: an unsigned varint, 1 for"
+                        + " present and 0 for null."
+                : "The struct may be null in this version, so a marker comes first: an int8, 1 for present and -1"
+                        + " for null.";
     }
 
     private static String size(MessageNode parent) {
@@ -135,7 +137,7 @@ final class Reasons {
 
     private List<String> element(MessageNode node) {
         if (!node.children().isEmpty()) {
-            return List.of("An element adds no bytes of its own: its fields follow at once.");
+            return List.of("An element adds no bytes of its own: its fields follow directly.");
         }
         return List.of(encodings.scalar(node));
     }
@@ -153,9 +155,7 @@ final class Reasons {
         if (schema != null && node.schema() != null && isWholeField(node)) {
             Enumerations.of(schema.name(), node.schema())
                     .filter(Enumerations.all()::contains)
-                    .ifPresent(numbers -> reasons.add((numbers.isBits()
-                                    ? "Each bit stands for something: "
-                                    : "Each number stands for something: ")
+                    .ifPresent(numbers -> reasons.add((numbers.isBits() ? "Bit flags: " : "Enumeration values: ")
                             + numbers.names().entrySet().stream()
                                     .map(number -> number.getKey() + " " + number.getValue())
                                     .collect(Collectors.joining(", "))
@@ -173,7 +173,7 @@ final class Reasons {
             reasons.add("The field is in versions " + field.versions() + " of " + known + ".");
         }
         if (field.isNullable(version) && !field.nullable().contains(known)) {
-            reasons.add("It may be null in versions " + field.nullable() + ".");
+            reasons.add("It is nullable in versions " + field.nullable() + ".");
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes the page that finds things. */
+/** Builds the search page. */
 final class SearchPages {
 
     /** The page that has the APIs without versions, too. */

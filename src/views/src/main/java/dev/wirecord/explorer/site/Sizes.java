@@ -2,7 +2,7 @@ package dev.wirecord.explorer.site;
 
 import java.util.HexFormat;
 
-/** Sizes in words, and offsets in digits. */
+/** Formats sizes and offsets. */
 public final class Sizes {
 
     static final HexFormat HEX = HexFormat.of();

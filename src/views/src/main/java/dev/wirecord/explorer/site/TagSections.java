@@ -29,11 +29,11 @@ final class TagSections {
             case TAG_SECTION -> section(node, struct);
             case TAGGED_FIELD ->
                 List.of(
-                        "A tagged field is written only when it does not hold its default, which is "
+                        "A tagged field is written only if it differs from its default, which is "
                                 + defaultOf(node.schema()) + ".",
                         "It consists of its tag, its size and its value, so that readers that do not know it can skip it.");
             case UNKNOWN_TAGGED_FIELD ->
-                List.of("The schema has no such tag in version " + version + ". Its size says how far to skip.");
+                List.of("The schema has no such tag in version " + version + ". Readers use its size to skip it.");
             default -> List.of("An unsigned varint. Tags ascend within a section.");
         };
     }
@@ -53,7 +53,7 @@ final class TagSections {
         Set<String> sent = node.children().stream().map(MessageNode::name).collect(Collectors.toSet());
         for (FieldSchema field : tagged) {
             if (!sent.contains(field.name())) {
-                reasons.add("Left out, because it holds its default: " + field.name() + ", tag " + field.tag() + ", "
+                reasons.add("Omitted because it has its default value: " + field.name() + ", tag " + field.tag() + ", "
                         + field.type().kafkaName() + ", default " + defaultOf(field) + ".");
             }
         }

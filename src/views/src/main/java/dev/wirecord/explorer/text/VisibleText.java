@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.text;
 
-/** Shows letters that would steer a terminal, break a line or turn the writing around. */
+/** Escapes terminal control characters, line breaks and bidirectional overrides. */
 public final class VisibleText {
 
     private VisibleText() {}

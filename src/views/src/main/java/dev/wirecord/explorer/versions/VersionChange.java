@@ -26,8 +26,8 @@ public record VersionChange(ChangeKind kind, String path, FieldSchema field, int
             case FLEXIBLE -> "compact lengths, and a tag section after every struct";
             case NOT_FLEXIBLE -> "no compact lengths and no tag sections";
             case ADDED -> path + ": " + description();
-            case TAGGED -> path + ": tag " + field.tag() + ", left out while it holds its default";
-            case NOT_TAGGED -> path + ": always there";
+            case TAGGED -> path + ": tag " + field.tag() + ", omitted if it has its default value";
+            case NOT_TAGGED -> path + ": always present";
             case REMOVED, NULLABLE, NOT_NULLABLE -> path;
         };
     }

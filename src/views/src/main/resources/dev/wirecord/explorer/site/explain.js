@@ -34,7 +34,7 @@
   function fold() {
     const again = form.closest("details");
     again.open = false;
-    again.querySelector("summary").textContent = "Change it, or explain another";
+    again.querySelector("summary").textContent = "Change the input";
   }
 
   /** Says beside the box why nothing is explained; or that there is no reason any more. */
@@ -86,13 +86,13 @@
     fields.filter((field) => field.value !== "" && field.value !== "yes").forEach((field) => query.set(field.id, field.value));
     const place = paragraph("", "quiet");
     if (query.toString().length > LONGEST_LINK) {
-      place.textContent = "A link to this message would be too long to send.";
+      place.textContent = "A link to this message would be too long to share.";
     } else {
       const link = document.createElement("a");
       link.href = "#" + query;
       link.id = "link";
       link.textContent = "Link to this message";
-      place.append(link, ", which holds its bytes.");
+      place.append(link, " (the URL contains its bytes).");
     }
     explained.prepend(place);
   }
@@ -110,7 +110,7 @@
       fields.forEach((field) => (field.value = query.get(field.id) || (field.id === "frame" ? "yes" : "")));
       show(Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(""));
     } catch (e) {
-      refuse("The link is damaged: it was probably cut off.");
+      refuse("The link is invalid: it was probably truncated.");
     }
   }
 

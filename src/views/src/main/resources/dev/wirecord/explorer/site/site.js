@@ -228,7 +228,7 @@
       this.mark(this.linesOf(line.dataset.field), "on");
       const text = line.classList.contains("absent")
         ? "This version does not have the field."
-        : "Not on the wire here: a tagged field that holds its default is left out.";
+        : "Not on the wire here: a tagged field with its default value is omitted.";
       this.describe([paragraph(line.dataset.field, "byte"), paragraph(text, "about")], [line]);
     }
 
@@ -313,7 +313,7 @@
       button.type = "button";
       button.className = "tag kept";
       button.tabIndex = -1;
-      button.textContent = "Release (Escape)";
+      button.textContent = "Unpin (Escape)";
       button.addEventListener("click", () => {
         this.kept.focus({ preventScroll: true });
         this.release();

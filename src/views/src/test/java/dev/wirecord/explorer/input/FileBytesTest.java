@@ -49,7 +49,7 @@ class FileBytesTest {
         byte[] typed = "0000000e 0012 0000 00000007 0004 7465737O\n".getBytes(StandardCharsets.US_ASCII);
 
         assertEquals(
-                "Line 1, column 41: \"O\" is not a hex digit, and the byte before it has one digit only.",
+                "Line 1, column 41: \"O\" is not a hex digit, and the preceding byte has only one digit.",
                 assertThrows(InputException.class, () -> bytes(typed)).getMessage());
     }
 

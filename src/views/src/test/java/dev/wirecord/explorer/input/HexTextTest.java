@@ -113,11 +113,12 @@ class HexTextTest {
             delimiter = '|',
             value = {
                 "00 g0     | Line 1, column 4: \"g\" is not a hex digit.",
-                "00 0g     | Line 1, column 5: \"g\" is not a hex digit, and the byte before it has one digit only.",
-                "0 0       | Line 1, column 2: \" \" is not a hex digit, and the byte before it has one digit only.",
-                "00 1      | The last byte has one hex digit only.",
+                "00 0g     | Line 1, column 5: \"g\" is not a hex digit, and the preceding byte has only one digit.",
+                "0 0       | Line 1, column 2: \" \" is not a hex digit, and the preceding byte has only one digit.",
+                "00 1      | The last byte has only one hex digit.",
                 "00 <b>    | Line 1, column 4: \"<\" is not a hex digit.",
-                "0\u0660   | Line 1, column 2: \"\u0660\" is not a hex digit, and the byte before it has one digit only.",
+                "0\u0660   | Line 1, column 2: \"\u0660\" is not a hex digit, and the preceding byte has only one"
+                        + " digit.",
                 "\uff10\uff10 | Line 1, column 1: \"\uff10\" is not a hex digit."
             })
     void anythingElseIsRefusedAtItsPlace(String text, String reason) {
@@ -129,7 +130,7 @@ class HexTextTest {
     @Test
     void thePlaceIsCountedInLines() {
         assertEquals(
-                "Line 3, column 2: \"x\" is not a hex digit, and the byte before it has one digit only.",
+                "Line 3, column 2: \"x\" is not a hex digit, and the preceding byte has only one digit.",
                 assertThrows(InputException.class, () -> HexText.parse("00\n\n1x"))
                         .getMessage());
     }

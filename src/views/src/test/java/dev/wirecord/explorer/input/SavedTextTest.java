@@ -35,7 +35,8 @@ class SavedTextTest {
         byte[] bytes = "{\n  \"name\": \"Gr\u00fc\u00dfe\"}".getBytes(Charset.forName("windows-1252"));
 
         assertEquals(
-                "Line 2, column 14: the byte fc is not UTF-8. In Windows-1252 it would be \"\u00fc\": save the text as"
+                "Line 2, column 14: the byte fc is not valid UTF-8. In Windows-1252 it would be \"\u00fc\": save the"
+                        + " text as"
                         + " UTF-8, or convert it with iconv -f WINDOWS-1252 -t UTF-8.",
                 refusal(bytes));
         // Half a surrogate pair, behind the letter a.

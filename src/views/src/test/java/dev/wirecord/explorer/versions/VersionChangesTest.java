@@ -45,8 +45,8 @@ class VersionChangesTest {
                 .versions("0+")
                 .nullable("2+")
                 .tagged(0, "1+"));
-        assertEquals(List.of("tagged rack: tag 0, left out while it holds its default"), changes(message, 0, 1));
-        assertEquals(List.of("not tagged rack: always there", "not nullable rack"), changes(message, 2, 0));
+        assertEquals(List.of("tagged rack: tag 0, omitted if it has its default value"), changes(message, 0, 1));
+        assertEquals(List.of("not tagged rack: always present", "not nullable rack"), changes(message, 2, 0));
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one side of a connection has said, as one run of bytes that begins and ends with frames. */
+/** The bytes sent by one side of a connection, as one sequence that starts and ends at frame boundaries. */
 public final class ByteChannel {
 
     private static final int SIZE_PREFIX = Integer.BYTES;

@@ -6,7 +6,7 @@ import dev.wirecord.io.BigEndian;
 import dev.wirecord.io.ReadLimits;
 import java.util.Optional;
 
-/** The beginning of a request, of which the rest was cut off. Its size says nothing, so its header has to look like one. */
+/** Detects a truncated request. Its size prefix cannot be verified, so its header must be plausible. */
 public final class CutRequest {
 
     private static final int API_KEY = 4;

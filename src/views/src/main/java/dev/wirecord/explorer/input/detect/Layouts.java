@@ -4,7 +4,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
 
-/** Tells which versions of a message have the same bytes. */
+/** Determines which versions of a message have the same wire layout. */
 final class Layouts {
 
     private final MessageSchema message;

@@ -7,7 +7,7 @@ import dev.wirecord.explain.NodeKind;
 import java.util.Iterator;
 import java.util.Locale;
 
-/** Says how likely it is that a broker has sent a response. */
+/** Scores how plausible a decoded response is for a real broker. */
 final class Likelihood {
 
     /** The keys of APIs that clients call most: Fetch, Heartbeat, Produce, Metadata, and those that begin a connection or join a group. */

@@ -19,12 +19,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out which API a response is of, which it does not say itself: every reading is tried that leaves nothing over. */
+/**
+ * Infers the API of a response, which has no API key, by finding the schemas that decode it without trailing bytes.
+ */
 public final class ResponseFinder {
 
     private static final int SIZE_PREFIX = Integer.BYTES;
     private static final int SHORTEST = 2 * Integer.BYTES;
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** Larger responses hardly ever fit several APIs, and take long to compare. */
     private static final int LONGEST_COMPARED = 1 << 16;
@@ -76,8 +78,8 @@ public final class ResponseFinder {
                 name(likeliest, ", perhaps"),
                 explain(likeliest, frame, explainers),
                 List.of(
-                        "This is a guess. They would be a valid response for " + list(candidates) + ".",
-                        "Say which with --response --api NAME --version N."),
+                        "This is a guess. The bytes are a valid response for " + list(candidates) + ".",
+                        "Select one with --response --api NAME --version N."),
                 true));
     }
 
@@ -88,8 +90,8 @@ public final class ResponseFinder {
     }
 
     private static String advice(List<Candidate> candidates) {
-        return "They would be a valid response for " + list(candidates)
-                + ": say which with --response --api NAME --version N.";
+        return "The bytes are a valid response for " + list(candidates)
+                + ": select one with --response --api NAME --version N.";
     }
 
     private static String name(Candidate found, String perhaps) {
@@ -108,10 +110,10 @@ public final class ResponseFinder {
 
     private static String list(List<Candidate> candidates) {
         StringBuilder names = new StringBuilder();
-        for (Candidate each : candidates.subList(0, Math.min(MOST_NAMED, candidates.size()))) {
+        for (Candidate each : candidates.subList(0, Math.min(MAX_NAMED, candidates.size()))) {
             names.append(names.length() == 0 ? "" : ", ").append(each);
         }
-        return candidates.size() <= MOST_NAMED ? names.toString() : names + " and others";
+        return candidates.size() <= MAX_NAMED ? names.toString() : names + " and others";
     }
 
     /** All readings that fit, in the order of their APIs. */

@@ -4,8 +4,8 @@ import dev.wirecord.explorer.input.text.TextLines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines of characters, as {@code od -c} and {@code hexdump -c} write them: four columns for each byte, with a letter, an escape or three
- * octal digits at their end.
+ * Parses the character rows of {@code od -c} and {@code hexdump -c}: four columns per byte, ending in a character, an
+ * escape or three octal digits.
  */
 final class CharacterRows implements RowReader {
 
@@ -34,7 +34,7 @@ final class CharacterRows implements RowReader {
     public byte[] exactly(DumpRow row, long count) {
         byte[] bytes = has(row, count) ? read(row, count) : null;
         if (bytes == null) {
-            throw row.error(" does not have the " + count + " characters that are between its offset and the next.");
+            throw row.error(" must have " + count + " characters to reach the next offset.");
         }
         return bytes;
     }
@@ -43,7 +43,7 @@ final class CharacterRows implements RowReader {
     public byte[] last(DumpRow row, int width) {
         byte[] bytes = read(row, Math.max(width, count(row)));
         if (bytes == null) {
-            throw row.error(" has something else than characters.");
+            throw row.error(" must contain only characters.");
         }
         return bytes;
     }

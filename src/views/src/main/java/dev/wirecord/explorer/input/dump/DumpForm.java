@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Dumps: lines that begin with an offset, whatever the first one is, with text between them. Bytes of a message may look like offsets,
- * too, so the first lines have to show that they are some.
+ * Parses dumps: lines that start with an offset, from any initial value, possibly with other text between them. Message
+ * bytes can resemble offsets, so the first lines must confirm the format.
  */
 public final class DumpForm implements BytesForm {
 
@@ -53,7 +53,8 @@ public final class DumpForm implements BytesForm {
     private static InputException ofCharacters(DumpRow first) {
         return new InputException(
                 "Line " + first.number()
-                        + " begins like a dump, and has neither numbers nor characters. Use xxd, hexdump -C, or od -A x -t x1.");
+                        + " starts like a dump, but has neither numbers nor characters. Use xxd, hexdump -C, or od"
+                        + " -A x -t x1.");
     }
 
     /** Where one side alone has spoken, nobody says that there are two. */

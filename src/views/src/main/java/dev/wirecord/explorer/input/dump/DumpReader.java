@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DumpReader {
 
-    private static final int MOST_REPEATED = 1 << 24;
+    private static final int MAX_REPEATED = 1 << 24;
 
     /** The bytes between two beginnings. */
     private record Block(Speaker speaker, boolean isRepetition, ByteList bytes) {}
@@ -112,12 +112,11 @@ final class DumpReader {
             throw InputException.at(
                     lines.start(index),
                     "Line " + (index + 1)
-                            + " stands for bytes that were left out. \"wirecord explain --all\" shows all of them.");
+                            + " is a placeholder for omitted bytes. \"wirecord explain --all\" shows all of them.");
         }
         if (DumpText.isDamaged(lines, index) && !DumpText.isRuler(lines, index)) {
             throw InputException.at(
-                    lines.start(index),
-                    "Line " + (index + 1) + " does not begin with an offset, as those before it do.");
+                    lines.start(index), "Line " + (index + 1) + " must start with an offset, like the previous lines.");
         }
         isInterrupted = true;
         announced = DumpText.speaker(lines.line(index), announced);
@@ -131,7 +130,7 @@ final class DumpReader {
             add(track, row);
         } else if (track.before != null && !isInterrupted && !row.isAtZero()) {
             requireNumber(row);
-            throw row.error(": its offset is no higher than that of the line before it.");
+            throw row.error(": its offset must be greater than that of the previous line.");
         } else {
             end(track);
             track.block = null;
@@ -149,7 +148,7 @@ final class DumpReader {
     /** Offsets of another radix say nothing of the dump, so this is less far than any mistake that is found with the right one. */
     private void requireNumber(DumpRow row) {
         if (!row.isNumber(radix)) {
-            throw new InputException("Line " + row.number() + " does not begin with a number that offsets can have.");
+            throw new InputException("Line " + row.number() + " does not start with a valid offset.");
         }
     }
 
@@ -192,12 +191,13 @@ final class DumpReader {
 
     /** A star stands for lines like the one before it, up to the next offset. */
     private void repeat(Track track, DumpRow before, byte[] row, long length) {
-        if (length > MOST_REPEATED) {
-            throw before.error(" is repeated for more than " + MOST_REPEATED + " bytes.");
+        if (length > MAX_REPEATED) {
+            throw before.error(" is repeated beyond the limit of " + MAX_REPEATED + " bytes.");
         }
         repeated += length;
-        if (repeated > MOST_REPEATED) {
-            throw before.error(" is repeated, and all repetitions have more than " + MOST_REPEATED + " bytes.");
+        if (repeated > MAX_REPEATED) {
+            throw before.error(
+                    " is repeated, and the total of all repetitions exceeds the limit of " + MAX_REPEATED + " bytes.");
         }
         if (row.length == 0 || length % row.length != 0) {
             throw before.error(" is repeated for " + length + " bytes, which is not a whole number of lines.");
@@ -215,7 +215,7 @@ final class DumpReader {
             int marker = track.before.number();
             throw InputException.at(
                     lines.start(marker),
-                    "Line " + (marker + 1) + " is repeated, and no offset after it says how often.");
+                    "Line " + (marker + 1) + " marks a repetition, but no offset follows to determine its length.");
         }
         if (!track.before.isEnd()) {
             byte[] row = rows.last(track.before, track.width);

@@ -21,7 +21,7 @@ record DumpRow(
         String text, int number, int indent, String offset, boolean isPrefixed, boolean isMarked, int from, int to) {
 
     private static final int FEWEST_DIGITS = 4;
-    private static final int MOST_DIGITS = 20;
+    private static final int MAX_DIGITS = 20;
 
     /** Digits of an offset that stands alone, behind the last byte. */
     private static final int SHORTEST_END = 6;
@@ -43,10 +43,10 @@ record DumpRow(
         boolean isPrefixed = text.startsWith("0x", at) || text.startsWith("0X", at);
         at += isPrefixed ? 2 : 0;
         int digits = at;
-        while (at < end && at - digits <= MOST_DIGITS && Letters.isHexDigit(text.charAt(at))) {
+        while (at < end && at - digits <= MAX_DIGITS && Letters.isHexDigit(text.charAt(at))) {
             at++;
         }
-        if (at - digits < FEWEST_DIGITS || at - digits > MOST_DIGITS) {
+        if (at - digits < FEWEST_DIGITS || at - digits > MAX_DIGITS) {
             return null;
         }
         String offset = text.substring(digits, at);

@@ -4,7 +4,7 @@ import dev.wirecord.explorer.input.Speaker;
 import dev.wirecord.explorer.input.text.Letters;
 import dev.wirecord.explorer.input.text.TextLines;
 
-/** What is between the lines of dumps. */
+/** Classifies the text between the rows of a dump. */
 final class DumpText {
 
     private static final int FEWEST_DIGITS_OF_OFFSET = 4;

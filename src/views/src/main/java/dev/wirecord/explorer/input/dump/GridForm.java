@@ -8,8 +8,8 @@ import dev.wirecord.explorer.input.text.TextLines;
 import java.util.Optional;
 
 /**
- * A grid of bytes as browsers copy it from our pages: each offset, each byte and each digit above the columns on a line of its own. The
- * offsets have to count the bytes before them.
+ * Parses a byte grid copied from a generated page, with each offset, byte and column heading on its own line. Each
+ * offset must match the number of preceding bytes.
  */
 public final class GridForm implements BytesForm {
 

@@ -6,8 +6,8 @@ import dev.wirecord.explorer.input.text.TextLines;
 import java.util.Arrays;
 
 /**
- * The groups of hex digits on a line, and perhaps the same bytes as text. Letters of the text may look like more groups, so how many
- * bytes the line has is said by the next offset, or else by the text itself.
+ * A row of hex groups, optionally followed by a text column. The text can resemble more groups, so the row length is
+ * taken from the next offset, or otherwise from the text column.
  */
 final class HexRow {
 
@@ -122,7 +122,7 @@ final class HexRow {
     byte[] exactly(long size) {
         int last = find(size);
         if (last == NONE) {
-            throw mistake("does not have the " + size + " bytes that are between its offset and the next");
+            throw mistake("must have " + size + " bytes to reach the next offset");
         }
         return isTurned(last) ? turned(last) : Arrays.copyOf(bytes, sizes[last]);
     }
@@ -183,6 +183,6 @@ final class HexRow {
                 text,
                 end,
                 "\"" + Letters.shown(text, end) + "\" is not a hex digit"
-                        + ((end - at) % 2 != 0 ? ", and the byte before it has one digit only." : "."));
+                        + ((end - at) % 2 != 0 ? ", and the preceding byte has only one digit." : "."));
     }
 }

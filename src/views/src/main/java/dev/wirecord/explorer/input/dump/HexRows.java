@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.input.dump;
 
-/** Lines of hex digits, in groups of any size. */
+/** Parses rows of hex digits in groups of any size. */
 final class HexRows implements RowReader {
 
     @Override

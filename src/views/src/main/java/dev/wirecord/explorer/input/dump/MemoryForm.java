@@ -8,7 +8,7 @@ import dev.wirecord.explorer.input.text.BytesForm;
 import dev.wirecord.explorer.input.text.TextLines;
 import java.util.Optional;
 
-/** Memory as gdb examines it byte by byte, {@code x/16xb}: an address and perhaps a name on each line, and the bytes behind it. */
+/** Parses the output of gdb's {@code x/16xb}: each line has an address, an optional symbol and the bytes. */
 public final class MemoryForm implements BytesForm {
 
     private static final String PREFIX = "0x";
@@ -53,7 +53,9 @@ public final class MemoryForm implements BytesForm {
             byte[] number = HexForm.digits(text, at, end);
             if (number.length > 1) {
                 throw InputException.at(
-                        text, at, "This is more than a byte, and may be in either order: use x with b, as in x/64xb.");
+                        text,
+                        at,
+                        "The byte order of this multi-byte value is unknown: dump single bytes, as in x/64xb.");
             }
             bytes.add(number, 0, number.length);
             at = end;

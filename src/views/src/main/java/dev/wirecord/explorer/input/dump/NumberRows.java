@@ -64,7 +64,7 @@ record NumberRows(int radix, int size) implements RowReader {
     public byte[] exactly(DumpRow row, long count) {
         byte[] bytes = read(row);
         if (count > bytes.length || count <= bytes.length - size) {
-            throw row.error(" does not have the " + count + " bytes that are between its offset and the next.");
+            throw row.error(" must have " + count + " bytes to reach the next offset.");
         }
         return Arrays.copyOf(bytes, (int) count);
     }
@@ -73,11 +73,11 @@ record NumberRows(int radix, int size) implements RowReader {
     public byte[] last(DumpRow row, int width) {
         byte[] bytes = read(row);
         if (bytes.length == 0) {
-            throw row.error(" has something else than numbers.");
+            throw row.error(" must contain only numbers.");
         }
         if (size > 1 && bytes[bytes.length - 1] == 0) {
             throw row.error(
-                    " ends with a zero that may be no byte. Add the line behind it, which has the last offset.");
+                    " ends with a zero that may be padding. Include the next line, which has the final offset.");
         }
         return bytes;
     }

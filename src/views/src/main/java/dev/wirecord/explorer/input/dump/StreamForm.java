@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stream that Wireshark or tshark has followed, as YAML or as lines of hex. Its hex dump is a dump like others, its C arrays are
- * literals.
+ * Parses a stream followed in Wireshark or tshark, as YAML or raw hex. Its hex dump and C array formats are handled by
+ * the dump and literal parsers.
  */
 public final class StreamForm implements BytesForm {
 
@@ -35,9 +35,7 @@ public final class StreamForm implements BytesForm {
         }
         if (!text.substring(followed, lineEnd(text, followed)).strip().endsWith(RAW)) {
             throw InputException.at(
-                    text,
-                    followed,
-                    "This is the text of a stream, which leaves out bytes. Follow it as raw, hex or YAML.");
+                    text, followed, "The text view of a stream omits bytes. Follow the stream as raw, hex or YAML.");
         }
         return Optional.of(new GivenBytes(FORM, raw(text, lineEnd(text, followed)), List.of()));
     }

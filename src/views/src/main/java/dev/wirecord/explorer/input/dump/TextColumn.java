@@ -2,7 +2,7 @@ package dev.wirecord.explorer.input.dump;
 
 import dev.wirecord.explorer.input.text.TextLines;
 
-/** The column behind the digits of a dump, which shows the same bytes as text. */
+/** The text column that follows the hex digits in a dump. */
 final class TextColumn {
 
     private TextColumn() {}

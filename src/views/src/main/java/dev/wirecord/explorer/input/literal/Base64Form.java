@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Base64, the standard one or that of addresses, with line breaks, also behind {@code data:}. Any word could be base64, so the
- * text has to show more: padding at its end, or the zero that most frames begin with.
+ * Parses standard or URL-safe base64, with line breaks or in a {@code data:} URL. Any word could be base64, so the text
+ * needs more evidence: trailing padding, or the zero byte that starts most frames.
  */
 public final class Base64Form implements BytesForm {
 
@@ -23,7 +23,7 @@ public final class Base64Form implements BytesForm {
     private static final int LONGEST_WORD = 100;
 
     /** Hex has more digits than that for ten letters, and base64 hardly ever. */
-    private static final int MOST_DIGITS_OF_TEN = 4;
+    private static final int MAX_DIGITS_PER_TEN_LETTERS = 4;
 
     @Override
     public Optional<GivenBytes> read(String text) {
@@ -68,7 +68,7 @@ public final class Base64Form implements BytesForm {
         }
         return letters >= SHORTEST
                 && !isHex
-                && 10L * digits <= (long) MOST_DIGITS_OF_TEN * letters
+                && 10L * digits <= (long) MAX_DIGITS_PER_TEN_LETTERS * letters
                 && (isPadded || beginsWithSize(text, letters) || isIp(text));
     }
 
@@ -134,7 +134,7 @@ public final class Base64Form implements BytesForm {
                     isPadded = true;
                 }
             } else if (!Letters.isSpace(c)) {
-                throw InputException.at(text, i, "\"" + Letters.shown(text, i) + "\" is no letter of base64.");
+                throw InputException.at(text, i, "\"" + Letters.shown(text, i) + "\" is not a base64 character.");
             }
         }
         end(text, to - 1, bytes, bits, count);
@@ -145,7 +145,7 @@ public final class Base64Form implements BytesForm {
     private static void end(String text, int at, ByteList bytes, int bits, int count) {
         int unused = count == 2 ? bits & 0xf : count == 3 ? bits & 0x3 : 0;
         if (count == 1 || unused != 0) {
-            throw InputException.at(text, at, "The base64 before it is not whole.");
+            throw InputException.at(text, at, "The preceding base64 is incomplete.");
         }
         if (count == 2) {
             bytes.add(bits >> 4);

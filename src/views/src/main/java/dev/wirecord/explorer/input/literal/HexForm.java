@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hex digits, with or without spaces, colons, commas, {@code 0x} and {@code \x}, and with braces, quotes and comments around
- * them.
+ * Parses hex digits, with optional spaces, colons, commas, {@code 0x} and {@code \x}, and surrounding braces, quotes
+ * and comments.
  */
 public final class HexForm implements BytesForm {
 
@@ -21,7 +21,7 @@ public final class HexForm implements BytesForm {
     public static final String FORM = "hex";
 
     /** What to say where a form shows that it does not have all bytes. */
-    static final String LEFT_OUT = "Bytes are left out here, so there is no whole message.";
+    static final String LEFT_OUT = "Bytes are omitted here, so the message is incomplete.";
 
     private static final String BETWEEN = ":,;._{}[]()\"'>";
 
@@ -62,7 +62,7 @@ public final class HexForm implements BytesForm {
                             text,
                             i,
                             "\"" + Letters.shown(text, i)
-                                    + "\" is not a hex digit, and the byte before it has one digit only.");
+                                    + "\" is not a hex digit, and the preceding byte has only one digit.");
                 }
                 bytes.add(high << 4 | digit);
                 high = -1;
@@ -82,7 +82,7 @@ public final class HexForm implements BytesForm {
             }
         }
         if (high >= 0) {
-            throw InputException.at(text.length(), "The last byte has one hex digit only.");
+            throw InputException.at(text.length(), "The last byte has only one hex digit.");
         }
         return bytes.toArray();
     }

@@ -8,8 +8,8 @@ import dev.wirecord.explorer.input.text.BytesForm;
 import java.util.Optional;
 
 /**
- * Bytes as programs and debuggers write them: lists of numbers and strings with escapes of C, Rust, Go, Java, Python and
- * JavaScript, with names, types, calls and comments around them.
+ * Parses byte literals from source code and debuggers: number lists and escaped strings in C, Rust, Go, Java, Python
+ * and JavaScript, with surrounding names, types, calls and comments.
  */
 public final class LiteralForm implements BytesForm {
 

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads source code as far as bytes need it: lists and strings are values, the rest is what programs have around them. */
+/** Scans source code for list and string literals, and skips the surrounding syntax. */
 final class LiteralReader {
 
     /** Strings that say what another one is, as in {@code Buffer.from("0000", "hex")} and in the JSON of a buffer. */
@@ -51,7 +51,7 @@ final class LiteralReader {
 
     private static final String REPEATS = " <repeats ";
     private static final String TIMES = " times>";
-    private static final int MOST_REPEATED = 1 << 24;
+    private static final int MAX_REPEATED = 1 << 24;
 
     private final String text;
     private final List<Piece> pieces = new ArrayList<>();
@@ -260,8 +260,9 @@ final class LiteralReader {
             return 1;
         }
         repeated += times;
-        if (repeated > MOST_REPEATED) {
-            throw InputException.at(text, at, "All repetitions have more than " + MOST_REPEATED + " bytes.");
+        if (repeated > MAX_REPEATED) {
+            throw InputException.at(
+                    text, at, "The total of all repetitions exceeds the limit of " + MAX_REPEATED + " bytes.");
         }
         at = end + TIMES.length();
         return times;
@@ -280,8 +281,7 @@ final class LiteralReader {
 
     private void requireLength(int said, int there, int place) {
         if (said >= 0 && said != there) {
-            throw InputException.at(
-                    text, place, "There are " + there + " bytes, and " + said + " were said to be there.");
+            throw InputException.at(text, place, "The declared length is " + said + ", but found " + there + " bytes.");
         }
     }
 
@@ -303,8 +303,7 @@ final class LiteralReader {
         if (!isClosed) {
             isForeign = numbers.count() < SURELY_BYTES;
             if (!isForeign) {
-                throw InputException.at(
-                        text, start, "\"" + opening + "\" has no end: the rest of the bytes is missing.");
+                throw InputException.at(text, start, "\"" + opening + "\" is not closed: the input is truncated.");
             }
             return;
         }
@@ -375,7 +374,7 @@ final class LiteralReader {
             numbers.add(bytes[0]);
         } else if (string.isEscaped()) {
             if (string.isWide()) {
-                notes.add("Letters beyond ASCII were taken for one byte each, as in Java and JavaScript.");
+                notes.add("Non-ASCII characters were read as one byte each, as in Java and JavaScript.");
             }
             add(ESCAPED, bytes);
         } else {

@@ -5,8 +5,8 @@ import dev.wirecord.explorer.input.text.ByteList;
 import dev.wirecord.explorer.input.text.Letters;
 
 /**
- * The numbers of a list, each a byte. Without a prefix they are decimal or hex, which all of them tell together: decimal ones have
- * no zero before them, and hex ones two digits each.
+ * A list of byte values. The radix of unprefixed numbers is inferred from the whole list: decimal numbers have no
+ * leading zero, and hex numbers have two digits each.
  */
 final class NumberList {
 
@@ -197,7 +197,7 @@ final class NumberList {
      */
     byte[] bytes() {
         if (notDecimal == NOWHERE && mayBeHex() && unprefixed == count) {
-            throw new InputException("These numbers may be decimal or hex: put 0x before hex ones.");
+            throw new InputException("These numbers may be decimal or hex: prefix hex numbers with 0x.");
         }
         if (notDecimal == NOWHERE) {
             return decimal.toArray();
@@ -210,6 +210,6 @@ final class NumberList {
         while (end < text.length() && Letters.isOfWord(text.charAt(end))) {
             end++;
         }
-        throw InputException.at(text, wrong, "\"" + text.substring(wrong, end) + "\" is no byte.");
+        throw InputException.at(text, wrong, "\"" + text.substring(wrong, end) + "\" is not a valid byte.");
     }
 }

@@ -4,11 +4,11 @@ import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.text.ByteList;
 import dev.wirecord.explorer.input.text.Letters;
 
-/** Strings next to each other in source code, which together stand for bytes, or for the hex or base64 of some. */
+/** Adjacent string literals that together contain bytes, hex or base64. */
 final class StringLiteral {
 
     /** What is wrong with a string whose closing quote is not on its line. */
-    static final String NO_END = "This string has no end.";
+    static final String NO_END = "Unterminated string literal.";
 
     private static final String NAMED = "abtnvfre";
     private static final byte[] NAMED_VALUES = {7, 8, 9, 10, 11, 12, 13, 27};
@@ -37,7 +37,7 @@ final class StringLiteral {
         } while (isClosed && continues());
         if (unclearZero >= 0 && hasHexEscapes) {
             throw InputException.at(
-                    text, unclearZero, "\"\\0\" with a digit behind it is one byte in C and two in Rust: write \\x00.");
+                    text, unclearZero, "\"\\0\" followed by a digit is one byte in C and two in Rust: write \\x00.");
         }
     }
 
@@ -96,9 +96,7 @@ final class StringLiteral {
     private void letter(char c) {
         if (c >= 0x80 && isEscaped) {
             throw InputException.at(
-                    text,
-                    at,
-                    "\"" + Letters.shown(text, at) + "\" may be one byte or more: write them as \\x and hex digits.");
+                    text, at, "\"" + Letters.shown(text, at) + "\" may be one byte or several: use \\x escapes.");
         }
         isEscaped |= c < ' ' || c >= 0x7f;
         bytes.add(c);
@@ -141,8 +139,9 @@ final class StringLiteral {
                     text,
                     start,
                     value == 0xfffd
-                            ? "\"" + letter + "\" stands where bytes were lost that are no text: take them as hex."
-                            : "\"" + letter + "\" is no byte.");
+                            ? "\"" + letter
+                                    + "\" replaces bytes that were lost in a conversion to text: copy them as hex."
+                            : "\"" + letter + "\" is not a valid byte.");
         }
         at += isBraced && at < text.length() ? 1 : 0;
         isEscaped = true;

@@ -15,8 +15,8 @@ import dev.wirecord.schema.MessageSchema;
 import java.util.Optional;
 
 /**
- * Lines that Java's clients log of requests and responses, which have the header and mostly the whole message. What other clients log
- * has no message in it, and is told apart so that they can be asked for more.
+ * Parses the request and response log lines of the Java clients, which have the header and usually the whole message.
+ * Log lines of other clients lack the message, and are detected in order to report that.
  */
 public final class ClientLog implements BytesForm {
 
@@ -74,10 +74,10 @@ public final class ClientLog implements BytesForm {
         int correlation = headerVersion < 0 ? -1 : line.lastIndexOf(CORRELATION, headerVersion);
         boolean isWhole = version >= 0 && client > version && correlation >= client;
         if (!isWhole) {
-            throw InputException.at(text, from, "The header of this request was cut off.");
+            throw InputException.at(text, from, "The request header is truncated.");
         }
         Api api = names.findAny(line.substring(HEADER.length(), version))
-                .orElseThrow(() -> InputException.at(text, from, "Nobody knows the API of this request."));
+                .orElseThrow(() -> InputException.at(text, from, "The request header names an unknown API."));
         RequestId id = new RequestId(
                 api.apiKey(),
                 number(text, from + version + VERSION.length(), from + client),
@@ -90,8 +90,8 @@ public final class ClientLog implements BytesForm {
             throw InputException.at(
                     text,
                     from,
-                    "This line is about " + api.name() + " v" + id.apiVersion() + " with correlation id "
-                            + id.correlationId() + ", and does not have the message. \"wirecord proxy\" shows it.");
+                    "This line refers to " + api.name() + " v" + id.apiVersion() + " with correlation id "
+                            + id.correlationId() + ", but does not contain the message. \"wirecord proxy\" shows it.");
         }
         try {
             MessageSchema schema = isRequest ? messages.request(id) : messages.response(id);
@@ -111,7 +111,7 @@ public final class ClientLog implements BytesForm {
         try {
             return Integer.parseInt(text.substring(from, to));
         } catch (NumberFormatException e) {
-            throw InputException.at(text, from, "\"" + text.substring(from, to) + "\" is no number.");
+            throw InputException.at(text, from, "\"" + text.substring(from, to) + "\" is not a valid integer.");
         }
     }
 
@@ -126,7 +126,7 @@ public final class ClientLog implements BytesForm {
                     text,
                     name,
                     "librdkafka names " + text.substring(name, open) + " " + version.strip()
-                            + " here, and does not log the message. \"wirecord proxy\" shows it.");
+                            + " here, but does not log the message. \"wirecord proxy\" shows it.");
         }
     }
 }

@@ -17,8 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a message as Java's clients print it, {@code MetadataRequestData(topics=[], allowAutoTopicCreation=true)}. Quotes in strings are
- * not escaped, so a string ends at the first quote that the next field or a bracket follows.
+ * Parses the {@code toString()} output of the Java clients, such as {@code MetadataRequestData(topics=[],
+ * allowAutoTopicCreation=true)}. Quotes in strings are not escaped, so a string ends at the first quote that is
+ * followed by the next field or a bracket.
  */
 final class DataText {
 
@@ -84,7 +85,7 @@ final class DataText {
             if (!values.isEmpty()) {
                 require(SEPARATOR);
                 if (element == ScalarType.STRING) {
-                    messages.note("The log has commas between names: they are taken to have none themselves.");
+                    messages.note("The log separates names with commas, so names are assumed to contain none.");
                 }
             }
             values.add(element == ScalarType.STRING ? word() : value(element, around));
@@ -135,7 +136,7 @@ final class DataText {
 
     private ByteBuffer bytes() {
         if (!text.startsWith("[", at)) {
-            throw mistake("bytes, which the log leaves out");
+            throw mistake("bytes, which the log omits");
         }
         at++;
         ByteList bytes = new ByteList();
@@ -150,7 +151,7 @@ final class DataText {
 
     /** Record batches are there by their size alone, with brackets around it. */
     private @Nullable ByteBuffer records() {
-        messages.note("The log has the size of record batches, and not what is in them: they are shown as null.");
+        messages.note("The log has only the size of record batches, so they are shown as null.");
         int depth = 0;
         while (at < end && (depth > 0 || (!text.startsWith(SEPARATOR, at) && ")]".indexOf(text.charAt(at)) < 0))) {
             char c = text.charAt(at++);
@@ -173,6 +174,6 @@ final class DataText {
 
     private InputException mistake(String expected) {
         return InputException.at(
-                text, Math.min(at, end), "The message in this log breaks off: expected " + expected + ".");
+                text, Math.min(at, end), "The logged message is incomplete: expected " + expected + ".");
     }
 }

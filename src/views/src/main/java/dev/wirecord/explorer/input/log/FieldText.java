@@ -7,7 +7,7 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import org.jspecify.annotations.Nullable;
 
-/** Fields in the text of a message: a name, a mark, and a value. */
+/** Parses fields in a message's text: a name, a separator and a value. */
 final class FieldText {
 
     private FieldText() {}
@@ -30,7 +30,7 @@ final class FieldText {
      */
     static Object value(ScalarType type, String word) {
         if (word.isEmpty()) {
-            throw new IllegalArgumentException("there is no word");
+            throw new IllegalArgumentException("the value is empty");
         }
         return DefaultValues.parse(type, word);
     }

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Messages in JSON, on lines of other text or alone: those of a broker's request log, and what Wirecord and tshark write. */
+/**
+ * Parses JSON messages, standalone or embedded in log lines: a broker's request log, and Wirecord and tshark output.
+ */
 public final class JsonForm implements BytesForm {
 
     private static final String BROKER = "\"requestHeader\"";
@@ -69,7 +71,7 @@ public final class JsonForm implements BytesForm {
                 add(messages, object);
             } catch (JsonMismatchException | KafkaCodecException e) {
                 throw new InputException(
-                        "This is " + form + ", and a message in it cannot be written: " + e.getMessage());
+                        "This is " + form + ", but a message in it cannot be encoded: " + e.getMessage());
             }
         }
         return messages.isEmpty() ? Optional.empty() : Optional.of(messages.given(form));
@@ -92,7 +94,7 @@ public final class JsonForm implements BytesForm {
         }
         List<JsonNode> bodies = objects(text.substring(json));
         if (bodies.isEmpty()) {
-            throw InputException.at(text, json, "This JSON is not whole: it may have been cut off.");
+            throw InputException.at(text, json, "This JSON is incomplete: it may be truncated.");
         }
         WrittenMessages messages = new WrittenMessages(registry);
         try {
@@ -105,9 +107,9 @@ public final class JsonForm implements BytesForm {
             String kind = schema.type() == MessageType.REQUEST ? "request" : "response";
             add(messages, id, "", MAPPER.createObjectNode().set(kind, bodies.get(0)));
         } catch (KafkaCodecException | JsonMismatchException | NumberFormatException e) {
-            throw InputException.at(text, start, "The message below this title cannot be written: " + e.getMessage());
+            throw InputException.at(text, start, "The message below this title cannot be encoded: " + e.getMessage());
         }
-        messages.note("What wirecord decode prints has no header: one with correlation id 0 is shown.");
+        messages.note("The output of wirecord decode has no header: one with correlation id 0 is shown.");
         return Optional.of(messages.given("the output of wirecord decode"));
     }
 
@@ -178,11 +180,10 @@ public final class JsonForm implements BytesForm {
         RequestId id = new RequestId(
                 exchange.path("apiKey").intValue(), exchange.path("version").intValue(), 0);
         if (!exchange.has("request") && !exchange.has("response")) {
-            throw new InputException(
-                    "These lines of wirecord proxy do not have the messages themselves. Run it with --trees"
-                            + " --json, or with --record FILE.");
+            throw new InputException("This output of wirecord proxy does not contain the messages. Run it with --trees"
+                    + " --json, or with --record FILE.");
         }
-        messages.note("The lines of wirecord proxy have no correlation ids: the headers are shown with 0.");
+        messages.note("The output of wirecord proxy has no correlation ids: the headers are shown with 0.");
         add(messages, id, exchange.path("clientId").textValue(), exchange);
     }
 
@@ -197,7 +198,7 @@ public final class JsonForm implements BytesForm {
 
     private static byte[] body(WrittenMessages messages, MessageSchema schema, RequestId id, JsonNode json) {
         if (replaceSizes(json)) {
-            messages.note("The log has the size of record batches, and not what is in them: they are shown as null.");
+            messages.note("The log has only the size of record batches, so they are shown as null.");
         }
         return new JsonEncoder(schema, id.apiVersion()).encode(json);
     }
@@ -224,8 +225,8 @@ public final class JsonForm implements BytesForm {
 
     private static void addExplained(WrittenMessages messages, JsonNode message) {
         if (!message.path("bytes").isTextual()) {
-            throw new InputException("This JSON of wirecord explain does not have the bytes of "
-                    + message.path("takenFor").asText("a message") + ": explain again what it was made from.");
+            throw new InputException("This JSON output of wirecord explain does not contain the bytes of "
+                    + message.path("takenFor").asText("a message") + ": explain the original input instead.");
         }
         messages.add(hex(message.get("bytes")));
     }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frames in the strings of JSON, as in the entries of a log that Kibana shows or a program writes, in any form of bytes. */
+/** Extracts frames, in any byte format, from JSON strings such as Kibana or application log entries. */
 public final class JsonTextForm implements BytesForm {
 
     private static final int SHORTEST = 12;

@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Whole frames in hex behind words, as programs log them. */
+/** Extracts complete hex frames that follow other text in log lines. */
 public final class LineForm implements BytesForm {
 
     private static final String BETWEEN = " :,-";
 
     /** As many numbers may stand between the words and the frames. */
-    private static final int MOST_BEFORE = 8;
+    private static final int MAX_BEFORE = 8;
 
     @Override
     public Optional<GivenBytes> read(String text) {
@@ -51,7 +51,7 @@ public final class LineForm implements BytesForm {
             if (end == start || (end - start) % 2 != 0 || isWord) {
                 break;
             }
-            if (starts.size() < MOST_BEFORE) {
+            if (starts.size() < MAX_BEFORE) {
                 starts.add(bytes.size());
             }
             for (int i = start; i < end; i += 2) {

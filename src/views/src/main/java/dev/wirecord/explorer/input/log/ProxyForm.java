@@ -14,7 +14,7 @@ import dev.wirecord.schema.MessageSchema;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The lines of {@code wirecord proxy --trees}, which have the messages below each exchange. */
+/** Parses the output of {@code wirecord proxy --trees}, which prints the messages below each exchange. */
 public final class ProxyForm implements BytesForm {
 
     private static final String REQUEST = "\n  request:\n";
@@ -45,7 +45,7 @@ public final class ProxyForm implements BytesForm {
             next = exchange(lines, lines.indexOf('\n', from));
             add(messages, lines, from, next < 0 ? lines.length() : next);
         }
-        messages.note("The lines of wirecord proxy have no correlation ids: the headers are shown with 0.");
+        messages.note("The output of wirecord proxy has no correlation ids: the headers are shown with 0.");
         return messages.isEmpty() ? Optional.empty() : Optional.of(messages.given("the lines of wirecord proxy"));
     }
 

@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a message as {@code wirecord proxy --trees} shows it: fields one below the other or with commas between them, and the elements of
- * a list behind hyphens. The indent says where a struct ends.
+ * Parses a message printed by {@code wirecord proxy --trees}: fields on separate lines or comma-separated, and array
+ * elements after hyphens. Indentation delimits structs.
  */
 final class TreesText {
 
@@ -92,7 +92,7 @@ final class TreesText {
             return records(isBelow, indent);
         }
         if (isBelow || text.charAt(at) == '{') {
-            throw mistake("These bytes are shown by what is in them, so there is no whole message.");
+            throw mistake("These bytes are shown only in decoded form, so the message is incomplete.");
         }
         return scalar((ScalarType) type);
     }
@@ -138,9 +138,7 @@ final class TreesText {
             require(']');
             return ByteBuffer.allocate(0);
         }
-        messages.note(
-                "The lines of wirecord proxy have records, and not the batches that they were in: they are shown as"
-                        + " null.");
+        messages.note("The output of wirecord proxy has records without their batches, so they are shown as null.");
         for (int next = skip(at, " \r\n");
                 next < text.length() && (column(next) > indent || isElement(next, indent));
                 next = skip(at, " \r\n")) {
@@ -203,7 +201,7 @@ final class TreesText {
         String digits = word();
         if (!digits.startsWith("0x") || digits.endsWith("...")) {
             at = start;
-            throw mistake("Bytes are left out here, so there is no whole message.");
+            throw mistake("Bytes are omitted here, so the message is incomplete.");
         }
         return ByteBuffer.wrap(HexForm.digits(digits, 2, digits.length()));
     }

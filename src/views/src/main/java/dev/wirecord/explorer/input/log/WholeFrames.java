@@ -2,7 +2,7 @@ package dev.wirecord.explorer.input.log;
 
 import dev.wirecord.io.BigEndian;
 
-/** Tells bytes that are frames and nothing else, by the sizes before them. */
+/** Checks the size prefixes to determine whether bytes consist only of complete frames. */
 final class WholeFrames {
 
     private WholeFrames() {}

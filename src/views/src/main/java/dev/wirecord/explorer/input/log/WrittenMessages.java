@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects frames of messages whose values somebody has written as text. */
+/** Collects the frames encoded from messages that were parsed from text. */
 final class WrittenMessages {
 
     private final CodecRegistry registry;

@@ -2,7 +2,7 @@ package dev.wirecord.explorer.input.text;
 
 import java.util.Arrays;
 
-/** Bytes that become more. */
+/** A growable byte array. */
 public final class ByteList {
 
     private byte[] bytes = new byte[64];

@@ -3,7 +3,7 @@ package dev.wirecord.explorer.input.text;
 import dev.wirecord.explorer.input.GivenBytes;
 import java.util.Optional;
 
-/** A form in which people write bytes. */
+/** A text format for bytes. */
 public interface BytesForm {
 
     /**

@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.input.text;
 
-/** What the letters of a text stand for, in ASCII alone: other scripts have digits, too, and nobody writes bytes in them. */
+/** Classifies characters. Only ASCII counts, because byte formats never use the digits of other scripts. */
 public final class Letters {
 
     private Letters() {}

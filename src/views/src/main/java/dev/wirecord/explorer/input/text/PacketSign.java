@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.input.text;
 
-/** Tells bytes that may be a packet, without the classes that read packets. */
+/** Detects possible packets without loading the packet parser. */
 public final class PacketSign {
 
     /** Where the Internet Protocol can begin: at once, or behind loopback, Ethernet with and without a VLAN, or Linux' headers. */

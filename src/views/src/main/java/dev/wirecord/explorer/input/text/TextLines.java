@@ -2,7 +2,7 @@ package dev.wirecord.explorer.input.text;
 
 import java.util.Arrays;
 
-/** The lines of a text, in which every space is one of ASCII: pages and word processors have others. */
+/** Splits text into lines, and normalizes the Unicode spaces of web pages and word processors to ASCII. */
 public final class TextLines {
 
     private final String text;

@@ -52,7 +52,7 @@ class CharacterRowsTest {
         String moved = OD.replace("0000020  ", "0000020 ");
 
         assertEquals(
-                "Line 1 does not have the 32 characters that are between its offset and the next.",
+                "Line 1 must have 32 characters to reach the next offset.",
                 assertThrows(InputException.class, () -> BytesText.read(moved)).getMessage());
     }
 

@@ -44,7 +44,8 @@ class DumpFormTest {
         String dump = "00000000" + zeros + "*\n00a00000" + zeros + "*\n01400000" + zeros + "01400010\n";
 
         String message = assertThrows(InputException.class, () -> parse(dump)).getMessage();
-        assertEquals("Line 3 is repeated, and all repetitions have more than 16777216 bytes.", message);
+        assertEquals(
+                "Line 3 is repeated, and the total of all repetitions exceeds the limit of 16777216 bytes.", message);
     }
 
     @Test
@@ -248,10 +249,10 @@ class DumpFormTest {
                 "00000010: 0002 670 0000 0302 6d00 00               ..g.....m.. | column 16: \"670\" has an odd number"
                         + " of hex digits.",
                 "00000010: 0002 0000 0302 6d00 00                   ..g.....m.. | does not show where its bytes end.",
-                "0000001O: 0002 6700 0000 0302 6d00 00              ..g.....m.. | does not begin with an offset, as"
-                        + " those before it do.",
-                "*                                                              | is repeated, and no offset after it"
-                        + " says how often."
+                "0000001O: 0002 6700 0000 0302 6d00 00              ..g.....m.. | must start with an offset, like"
+                        + " the previous lines.",
+                "*                                                              | marks a repetition, but no offset"
+                        + " follows to determine its length."
             })
     void mistakesInDumpsAreRefusedAtTheirPlace(String second, String reason) {
         String dump = "00000000: 0000 0017 000c 0004 0000 0000 0002 6d65  ..............me\n" + second;
@@ -263,13 +264,13 @@ class DumpFormTest {
     @Test
     void aMissingLineIsNoticed() {
         assertEquals(
-                "Line 1 does not have the 32 bytes that are between its offset and the next.",
+                "Line 1 must have 32 bytes to reach the next offset.",
                 assertThrows(InputException.class, () -> parse("""
                     00000000  00 00 00 17 00 0c 00 04  00 00 00 00 00 02 6d 65  |..............me|
                     00000020  00 02 67 00 00 00 03 02  6d 00 00                 |..g.....m..|
                     """)).getMessage());
         assertEquals(
-                "Line 1 does not have the 27 bytes that are between its offset and the next.",
+                "Line 1 must have 27 bytes to reach the next offset.",
                 assertThrows(InputException.class, () -> parse("""
                     00000000  00 00 00 17 00 0c 00 04  00 00 00 00 00 02 6d 65  |..............me|
                     0000001b
@@ -280,7 +281,7 @@ class DumpFormTest {
     @Test
     void aRepetitionAtTheEndIsRefused() {
         assertEquals(
-                "Line 3 is repeated, and no offset after it says how often.",
+                "Line 3 marks a repetition, but no offset follows to determine its length.",
                 assertThrows(InputException.class, () -> parse("""
                     0000000 00 00 00 17 00 0c 00 04 00 00 00 00 00 02 6d 65
                     0000020 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00
@@ -297,7 +298,7 @@ class DumpFormTest {
             """;
 
         assertEquals(
-                "Line 1 is repeated for more than 16777216 bytes.",
+                "Line 1 is repeated beyond the limit of 16777216 bytes.",
                 assertThrows(InputException.class, () -> parse(dump)).getMessage());
     }
 }

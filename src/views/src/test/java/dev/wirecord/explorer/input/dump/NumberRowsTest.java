@@ -132,7 +132,7 @@ class NumberRowsTest {
     @Test
     void aWordThatMayBeCutNeedsTheLastOffset() {
         assertEquals(
-                "Line 2 ends with a zero that may be no byte. Add the line behind it, which has the last offset.",
+                "Line 2 ends with a zero that may be padding. Include the next line, which has the final offset.",
                 assertThrows(InputException.class, () -> parse("""
                     0000000 0000 1700 0c00 0400 0000 0000 0200 656d
                     0000010 0200 0067 0000 0203 006d 0000

@@ -118,8 +118,7 @@ class StreamFormTest {
     @Test
     void textIsRefused() {
         assertEquals(
-                "Line 2, column 1: This is the text of a stream, which leaves out bytes. Follow it as raw, hex or"
-                        + " YAML.",
+                "Line 2, column 1: The text view of a stream omits bytes. Follow the stream as raw, hex or YAML.",
                 assertThrows(InputException.class, () -> packets("""
                     ===================================================================
                     Follow: tcp,ascii

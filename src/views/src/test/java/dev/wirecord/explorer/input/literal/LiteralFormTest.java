@@ -152,25 +152,26 @@ class LiteralFormTest {
             delimiter = '|',
             quoteCharacter = '~',
             value = {
-                "[0, 0, 0, 14, 0, 18, 0, 0, 300]     | Line 1, column 28: \"300\" is no byte.",
-                "[10, 20, 30, 40, 50, 60, 70, 80]    | These numbers may be decimal or hex: put 0x before hex ones.",
-                "Uint8Array(20) [0, 0, 0, 14, 0, 18] | Line 1, column 35: There are 6 bytes, and 20 were said to be"
-                        + " there.",
-                "[0, 0, 0, 14, ... 12 more items]    | Line 1, column 15: Bytes are left out here, so there is no"
-                        + " whole message.",
-                "<Buffer 00 00 00 0e ... 50 more bytes> | Line 1, column 21: Bytes are left out here, so there is no"
-                        + " whole message.",
-                "result = {byte[200]@1234} [0, 0, 0, 14, 0, 18, 0, 0, +192 more] | Line 1, column 55: Bytes are left out"
-                        + " here, so there is no whole message.",
-                "0x7ffe0010:\t0x0e000000\t0x00001200 | Line 1, column 13: This is more than a byte, and may be in either"
-                        + " order: use x with b, as in x/64xb.",
-                "{0x0 <repeats 9000000 times>, 0x1 <repeats 9000000 times>} | Line 1, column 34: All repetitions have more"
-                        + " than 16777216 bytes.",
-                "0000000e 0012 ... 7465ff74 | Line 1, column 15: Bytes are left out here, so there is no whole message.",
-                "'\\x00\\x00 | Line 1, column 1: This string has no end.",
-                "\"\\u0000\\ufffd\" | Line 1, column 10: \"\\ufffd\" stands where bytes were lost that are no text:"
-                        + " take them as hex.",
-                "b'\\x00\\01' | Line 1, column 7: \"\\0\" with a digit behind it is one byte in C and two in Rust:"
+                "[0, 0, 0, 14, 0, 18, 0, 0, 300]     | Line 1, column 28: \"300\" is not a valid byte.",
+                "[10, 20, 30, 40, 50, 60, 70, 80]    | These numbers may be decimal or hex: prefix hex numbers with"
+                        + " 0x.",
+                "Uint8Array(20) [0, 0, 0, 14, 0, 18] | Line 1, column 35: The declared length is 20, but found 6"
+                        + " bytes.",
+                "[0, 0, 0, 14, ... 12 more items]    | Line 1, column 15: Bytes are omitted here, so the message is"
+                        + " incomplete.",
+                "<Buffer 00 00 00 0e ... 50 more bytes> | Line 1, column 21: Bytes are omitted here, so the message"
+                        + " is incomplete.",
+                "result = {byte[200]@1234} [0, 0, 0, 14, 0, 18, 0, 0, +192 more] | Line 1, column 55: Bytes are"
+                        + " omitted here, so the message is incomplete.",
+                "0x7ffe0010:\t0x0e000000\t0x00001200 | Line 1, column 13: The byte order of this multi-byte value is"
+                        + " unknown: dump single bytes, as in x/64xb.",
+                "{0x0 <repeats 9000000 times>, 0x1 <repeats 9000000 times>} | Line 1, column 34: The total of all"
+                        + " repetitions exceeds the limit of 16777216 bytes.",
+                "0000000e 0012 ... 7465ff74 | Line 1, column 15: Bytes are omitted here, so the message is incomplete.",
+                "'\\x00\\x00 | Line 1, column 1: Unterminated string literal.",
+                "\"\\u0000\\ufffd\" | Line 1, column 10: \"\\ufffd\" replaces bytes that were lost in a conversion"
+                        + " to text: copy them as hex.",
+                "b'\\x00\\01' | Line 1, column 7: \"\\0\" followed by a digit is one byte in C and two in Rust:"
                         + " write \\x00."
             })
     void whatCannotBeToldIsRefused(String text, String reason) {

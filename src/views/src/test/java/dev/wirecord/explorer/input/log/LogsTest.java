@@ -137,14 +137,15 @@ class LogsTest {
         String line = sent(header, new ProduceRequest(produce(), (short) 9));
 
         assertEquals(
-                "This line is about Produce v9 with correlation id 5, and does not have the message. \"wirecord proxy\""
+                "This line refers to Produce v9 with correlation id 5, but does not contain the message. \"wirecord"
+                        + " proxy\""
                         + " shows it.",
                 assertThrows(InputException.class, () -> read(line))
                         .getMessage()
                         .replaceFirst("^Line 1, column \\d+: ", ""));
         // As librdkafka logs with debug=protocol
         assertEquals(
-                "Line 1, column 100: librdkafka names MetadataRequest v4 here, and does not log the message."
+                "Line 1, column 100: librdkafka names MetadataRequest v4 here, but does not log the message."
                         + " \"wirecord proxy\" shows it.",
                 assertThrows(
                                 InputException.class,
@@ -160,7 +161,7 @@ class LogsTest {
         for (String value : List.of("null", "tru", "")) {
             String line = header + ": MetadataRequestData(topics=[], allowAutoTopicCreation=" + value;
             assertEquals(
-                    "The message in this log breaks off: expected bool.",
+                    "The logged message is incomplete: expected bool.",
                     assertThrows(InputException.class, () -> read(line))
                             .getMessage()
                             .replaceFirst("^Line 1, column \\d+: ", ""),
@@ -289,8 +290,6 @@ class LogsTest {
         ProduceRequestData without = produce();
         without.topicData().iterator().next().partitionData().get(0).setRecords(null);
         assertArrayEquals(frame(header, without), given.bytes());
-        assertEquals(
-                List.of("The log has the size of record batches, and not what is in them: they are shown as null."),
-                given.notes());
+        assertEquals(List.of("The log has only the size of record batches, so they are shown as null."), given.notes());
     }
 }

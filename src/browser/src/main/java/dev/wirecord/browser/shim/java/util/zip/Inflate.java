@@ -12,8 +12,8 @@ final class Inflate {
 
     private static final int WINDOW = 1 << 15;
     private static final int END = 256;
-    private static final int MOST_LITERALS = 286;
-    private static final int MOST_DISTANCES = 30;
+    private static final int MAX_LITERALS = 286;
+    private static final int MAX_DISTANCES = 30;
 
     private static final int[] LENGTHS = {
         3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 15, 17, 19, 23, 27, 31, 35, 43, 51, 59, 67, 83, 99, 115, 131, 163, 195, 227,
@@ -72,7 +72,7 @@ final class Inflate {
     /** A byte, or {@link #END} where there is none but a copy or the end of the block. */
     private int literal() throws IOException {
         int symbol = requireNonNull(literals).read(in);
-        if (symbol < 0 || symbol >= MOST_LITERALS) {
+        if (symbol < 0 || symbol >= MAX_LITERALS) {
             throw new ZipException("invalid literal/length code");
         }
         if (symbol == END) {
@@ -88,7 +88,7 @@ final class Inflate {
 
     private int distance() throws IOException {
         int symbol = requireNonNull(distances).read(in);
-        if (symbol < 0 || symbol >= MOST_DISTANCES) {
+        if (symbol < 0 || symbol >= MAX_DISTANCES) {
             throw new ZipException("invalid distance code");
         }
         int extra = Math.max(0, symbol / 2 - 1);
@@ -136,7 +136,7 @@ final class Inflate {
         int literalCount = in.bits(5) + 257;
         int distanceCount = in.bits(5) + 1;
         int lengthCount = in.bits(4) + 4;
-        if (literalCount > MOST_LITERALS || distanceCount > MOST_DISTANCES) {
+        if (literalCount > MAX_LITERALS || distanceCount > MAX_DISTANCES) {
             throw new ZipException("too many length or distance symbols");
         }
         byte[] ofLengths = new byte[ORDER.length];

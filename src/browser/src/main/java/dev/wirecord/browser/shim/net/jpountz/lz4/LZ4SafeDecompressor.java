@@ -22,7 +22,7 @@ public final class LZ4SafeDecompressor {
                     } while (bytes[at++] == -1);
                 }
                 if (literals > end - at || literals > start + most - out) {
-                    throw new LZ4Exception("literals that do not fit");
+                    throw new LZ4Exception("literals are out of bounds");
                 }
                 System.arraycopy(bytes, at, target, out, literals);
                 at += literals;
@@ -40,15 +40,15 @@ public final class LZ4SafeDecompressor {
                 }
                 copied += SHORTEST_COPY;
                 if (distance == 0 || distance > out - start || copied > start + most - out || at > end) {
-                    throw new LZ4Exception("a copy that does not fit");
+                    throw new LZ4Exception("match is out of bounds");
                 }
                 for (int i = 0; i < copied; i++, out++) {
                     target[out] = target[out - distance];
                 }
             }
         } catch (IndexOutOfBoundsException e) {
-            throw new LZ4Exception("a block that ends too early");
+            throw new LZ4Exception("truncated block");
         }
-        throw new LZ4Exception("a block that does not end with literals");
+        throw new LZ4Exception("block must end with literals");
     }
 }
