@@ -44,6 +44,7 @@ final class TrafficExplainer {
     private List<String> losses = List.of();
     private boolean isCorrupt;
     private boolean isTruncated;
+    private boolean hasSelectedApi;
     private long total;
     private long selected;
 
@@ -103,7 +104,8 @@ final class TrafficExplainer {
         report(pages.finish(losses, events));
         if (pages.size() == 0) {
             err.println("No page was written.");
-            return ExitCodes.WRONG;
+            // Only --only makes an empty selection an error: --topic used to be ignored here, with exit code 0.
+            return hasSelectedApi ? exitCode() : ExitCodes.WRONG;
         }
         out.println(
                 pages.size() + (pages.size() == 1 ? " request: " : " requests: ") + VisibleText.of(index.toString()));
@@ -131,6 +133,7 @@ final class TrafficExplainer {
                 }
                 ExchangeDetails details = selector.inspect(entry.exchange(), entry.outcome());
                 total++;
+                hasSelectedApi |= selector.filter().matchesApis(details);
                 if (selector.matches(details)) {
                     selected++;
                     shown.accept(entry.exchange(), details);

@@ -15,11 +15,16 @@ public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<Stri
 
     /** Returns whether an exchange is selected; the inspector resolves the filter's topic ids. */
     public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {
-        return (apiKeys.isEmpty() || apiKeys.contains(exchange.apiKey()))
+        return matchesApis(exchange)
                 && (brokers.isEmpty() || matches(exchange.broker()))
                 && (topics.isEmpty()
                         || topics.stream().map(inspector::resolveTopic).anyMatch(exchange.topics()::contains))
                 && matchesGroups(exchange);
+    }
+
+    /** Returns whether an exchange meets the API criterion, whatever the others are. */
+    public boolean matchesApis(ExchangeDetails exchange) {
+        return apiKeys.isEmpty() || apiKeys.contains(exchange.apiKey());
     }
 
     /** Returns whether an exchange meets the group criterion, whatever the others are. */

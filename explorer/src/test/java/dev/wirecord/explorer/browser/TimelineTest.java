@@ -103,7 +103,10 @@ class TimelineTest {
 
     @Test
     void theSummaryIsOnTopAndTopicAndBrokerFilter() {
-        assertTrue(browser.text("#summary-clients").contains("\"<b>shop</b>\" 127.0.0.1 apache-kafka-java"));
+        assertEquals(
+                List.of("\"<b>shop</b>\"", "127.0.0.1"),
+                browser.visibleTexts("#summary-clients td").subList(0, 2));
+        assertTrue(browser.text("#summary-clients").contains("apache-kafka-java"));
         assertTrue(browser.text("#summary-latency").contains("Produce"));
         int all = browser.visibleTexts(ROWS).size();
 
