@@ -20,6 +20,8 @@ import java.util.List;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
@@ -49,6 +51,16 @@ class ExampleMessageTest {
         byte[] frame =
                 ExampleMessage.response(REGISTRY, api.first(), api.messages().get(1), version);
         return explainer.response(ByteBuffer.wrap(frame), api.apiKey(), version);
+    }
+
+    @Test
+    void produceRequestAndResponseNameTheSameTopic() {
+        Subject produce = Subject.apis(REGISTRY).get(0);
+        var request = (ProduceRequestData) read(new ProduceRequestData(), request(produce, 9));
+        var response = (ProduceResponseData) read(new ProduceResponseData(), response(produce, 9));
+
+        assertEquals("orders", request.topicData().iterator().next().name());
+        assertEquals("orders", response.responses().iterator().next().name());
     }
 
     @Test
