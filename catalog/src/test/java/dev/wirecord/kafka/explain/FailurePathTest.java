@@ -51,7 +51,8 @@ class FailurePathTest {
         assertEquals(count + 1, error.offset());
         assertEquals(
                 "MetadataResponse v12, topics[3].partitions[0].replicaNodes, byte " + (count + 1)
-                        + ": array length 19 exceeds the remaining bytes, at 4 bytes or more per element (" + (bytes.length - count - 1)
+                        + ": array length 19 exceeds the remaining bytes, at 4 bytes or more per element ("
+                        + (bytes.length - count - 1)
                         + " bytes left)",
                 error.getMessage());
         assertEquals(

@@ -100,8 +100,8 @@ public final class ClientSecurity {
         String value = config.get("security.protocol").orElse("PLAINTEXT");
         String protocol = value.toUpperCase(Locale.ROOT);
         if (!PROTOCOLS.contains(protocol)) {
-            throw config.error(
-                    "security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was " + ClientConfig.shown(value) + ".");
+            throw config.error("security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, but was "
+                    + ClientConfig.shown(value) + ".");
         }
         return protocol;
     }

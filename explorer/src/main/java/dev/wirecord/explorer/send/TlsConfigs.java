@@ -187,14 +187,16 @@ final class TlsConfigs {
             // Reported below, like any other file that cannot be opened.
         }
         boolean isPem = value.contains("-----BEGIN ");
-        throw config.error(name + " must be a readable file, but was " + (isPem ? "PEM text" : ClientConfig.shown(value)) + ".");
+        throw config.error(
+                name + " must be a readable file, but was " + (isPem ? "PEM text" : ClientConfig.shown(value)) + ".");
     }
 
     /** Returns the config's value in lower case, or "" if it is not set. */
     private String choice(String name, String... allowed) {
         String value = config.get(name).orElse("");
         if (!value.isEmpty() && Stream.of(allowed).noneMatch(value::equalsIgnoreCase)) {
-            throw config.error(name + " must be " + String.join(" or ", allowed) + ", but was " + ClientConfig.shown(value) + ".");
+            throw config.error(
+                    name + " must be " + String.join(" or ", allowed) + ", but was " + ClientConfig.shown(value) + ".");
         }
         return value.toLowerCase(Locale.ROOT);
     }
@@ -206,8 +208,8 @@ final class TlsConfigs {
                 .filter(value -> !Arrays.asList(supported).contains(value))
                 .toList();
         if (!unknown.isEmpty()) {
-            throw config.error(
-                    name + " must list names that this JDK supports, but has " + ClientConfig.shown(String.join(", ", unknown)) + ".");
+            throw config.error(name + " must list names that this JDK supports, but has "
+                    + ClientConfig.shown(String.join(", ", unknown)) + ".");
         }
         return values;
     }

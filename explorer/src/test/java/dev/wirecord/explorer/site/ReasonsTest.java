@@ -63,9 +63,8 @@ class ReasonsTest {
                         + " one, and 0 would mean null.",
                 reasons(many, "CoordinatorKeys").get(0));
         assertEquals(
-                List.of(
-                        "Compact, because version 4 is flexible (3+): an unsigned varint holds the length in bytes"
-                                + " plus one."),
+                List.of("Compact, because version 4 is flexible (3+): an unsigned varint holds the length in bytes"
+                        + " plus one."),
                 reasons(many, "[0]"));
     }
 
@@ -93,19 +92,17 @@ class ReasonsTest {
                 "The number of elements is an int32, and -1 means null.",
                 reasons(body("MetadataRequest", 1, "ffffffff"), "Topics").get(0));
         // ConsumerGroupHeartbeat v0 has many nullable fields; Assignment of its response is a nullable struct.
-        assertTrue(
-                reasons(
-                                body(
-                                        "ConsumerGroupHeartbeatResponse",
-                                        0,
-                                        // throttle, error, message null, member id null, epoch, interval, assignment
-                                        // absent,
-                                        // tags
-                                        "00000000 0000 00 00 00000000 00000000 ff 00"),
-                                "Assignment")
-                        .contains(
-                                "The struct may be null in this version, so a marker comes first: an int8, 1 for"
-                                        + " present and -1 for null."));
+        assertTrue(reasons(
+                        body(
+                                "ConsumerGroupHeartbeatResponse",
+                                0,
+                                // throttle, error, message null, member id null, epoch, interval, assignment
+                                // absent,
+                                // tags
+                                "00000000 0000 00 00 00000000 00000000 ff 00"),
+                        "Assignment")
+                .contains("The struct may be null in this version, so a marker comes first: an int8, 1 for"
+                        + " present and -1 for null."));
     }
 
     @Test
@@ -164,14 +161,12 @@ class ReasonsTest {
                 .parts();
 
         assertEquals(
-                List.of(
-                        "Compact, because version 9 is flexible (9+): an unsigned varint holds the length in bytes"
-                                + " plus one, and 0 means null."),
+                List.of("Compact, because version 9 is flexible (9+): an unsigned varint holds the length in bytes"
+                        + " plus one, and 0 means null."),
                 reasons(parts, "Records"));
         assertEquals(
-                List.of(
-                        "A batch is produced, stored and fetched in the same format, whatever the version of the"
-                                + " enclosing message."),
+                List.of("A batch is produced, stored and fetched in the same format, whatever the version of the"
+                        + " enclosing message."),
                 parts.stream()
                         .filter(part -> part.type().equals("RecordBatch"))
                         .findFirst()

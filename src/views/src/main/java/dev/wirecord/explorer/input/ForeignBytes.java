@@ -64,11 +64,10 @@ public record ForeignBytes(String name, String advice) {
     private static Optional<ForeignBytes> http(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, 20), StandardCharsets.ISO_8859_1);
         return Arrays.stream(HTTP.split("\\|")).anyMatch(start::startsWith)
-                ? Optional.of(
-                        new ForeignBytes(
-                                "HTTP",
-                                "This is from a web client or proxy, not from a Kafka client. A broker reads the"
-                                        + " first four characters as the frame size and closes the connection."))
+                ? Optional.of(new ForeignBytes(
+                        "HTTP",
+                        "This is from a web client or proxy, not from a Kafka client. A broker reads the"
+                                + " first four characters as the frame size and closes the connection."))
                 : Optional.empty();
     }
 
@@ -130,11 +129,10 @@ public record ForeignBytes(String name, String advice) {
                         : token.matches("[nyp],.*n=.*,r=.*") ? "SCRAM" : null;
         return mechanism == null
                 ? Optional.empty()
-                : Optional.of(
-                        new ForeignBytes(
-                                "a raw SASL " + mechanism + " token",
-                                "After SaslHandshake v0, tokens are sent without a request header. They contain"
-                                        + " credentials: do not share them."));
+                : Optional.of(new ForeignBytes(
+                        "a raw SASL " + mechanism + " token",
+                        "After SaslHandshake v0, tokens are sent without a request header. They contain"
+                                + " credentials: do not share them."));
     }
 
     private static int int32(byte[] bytes, int offset) {
@@ -149,11 +147,10 @@ public record ForeignBytes(String name, String advice) {
                 && int32(bytes, 0) != bytes.length - SIZE_PREFIX
                 && bytes[0] == 0;
         return batch
-                ? Optional.of(
-                        new ForeignBytes(
-                                "record batches without a message around them, as in a log segment",
-                                "They are the value of a records field, in a Produce request or a Fetch response."
-                                        + " For a log segment, \"wirecord explain -f FILE\" lists the records."))
+                ? Optional.of(new ForeignBytes(
+                        "record batches without a message around them, as in a log segment",
+                        "They are the value of a records field, in a Produce request or a Fetch response."
+                                + " For a log segment, \"wirecord explain -f FILE\" lists the records."))
                 : Optional.empty();
     }
 
@@ -163,12 +160,11 @@ public record ForeignBytes(String name, String advice) {
                     new ForeignBytes("nothing", "Pass hex digits, a file with -f, or bytes on standard input."));
         }
         return SavedText.beginning(bytes)
-                .map(
-                        text -> JsonSign.isIn(text)
-                                ? new ForeignBytes("JSON", "wirecord encode serializes it as a message.")
-                                : new ForeignBytes(
-                                        "plain text",
-                                        "It is neither hex nor a Kafka message: its first four characters would be a"
-                                                + " frame size above 500 MB."));
+                .map(text -> JsonSign.isIn(text)
+                        ? new ForeignBytes("JSON", "wirecord encode serializes it as a message.")
+                        : new ForeignBytes(
+                                "plain text",
+                                "It is neither hex nor a Kafka message: its first four characters would be a"
+                                        + " frame size above 500 MB."));
     }
 }

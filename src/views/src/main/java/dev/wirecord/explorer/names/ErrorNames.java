@@ -101,10 +101,9 @@ public final class ErrorNames {
         Matcher code = CODE.matcher(CopiedNames.bare(text));
         boolean isCode = code.matches();
         if ((isCode && Integer.parseInt(code.group(1)) <= LOCAL) || text.contains("Local: ")) {
-            return new UnknownNameException(
-                    text
-                            + " is a local error of librdkafka: it is not part of the Kafka protocol, and no broker"
-                            + " returns it");
+            return new UnknownNameException(text
+                    + " is a local error of librdkafka: it is not part of the Kafka protocol, and no broker"
+                    + " returns it");
         }
         List<String> names = Arrays.stream(KafkaError.values())
                 .flatMap(error -> Stream.of(error.name(), ErrorOrigin.of(error).exception()))

@@ -52,13 +52,11 @@ final class Reasons {
             case ELEMENT -> reasons.addAll(element(node));
             case FIELD, RECORDS -> reasons.add(encodings.scalar(node));
             case RECORD_BATCH ->
-                reasons.add(
-                        "A batch is produced, stored and fetched in the same format, whatever the version of the"
-                                + " enclosing message.");
+                reasons.add("A batch is produced, stored and fetched in the same format, whatever the version of the"
+                        + " enclosing message.");
             case RECORD ->
-                reasons.add(
-                        "A record starts with its length. Its timestamp and offset are deltas from those of the"
-                                + " batch.");
+                reasons.add("A record starts with its length. Its timestamp and offset are deltas from those of the"
+                        + " batch.");
             case NESTED_MESSAGE ->
                 reasons.add("These bytes are an embedded Kafka message, which is versioned separately.");
             case ERROR -> reasons.add("From here on, the bytes do not match the schema.");

@@ -51,10 +51,9 @@ public final class DumpForm implements BytesForm {
     }
 
     private static InputException ofCharacters(DumpRow first) {
-        return new InputException(
-                "Line " + first.number()
-                        + " starts like a dump, but has neither numbers nor characters. Use xxd, hexdump -C, or od"
-                        + " -A x -t x1.");
+        return new InputException("Line " + first.number()
+                + " starts like a dump, but has neither numbers nor characters. Use xxd, hexdump -C, or od"
+                + " -A x -t x1.");
     }
 
     /** Where one side alone has spoken, nobody says that there are two. */
