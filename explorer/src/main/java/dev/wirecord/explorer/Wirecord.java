@@ -40,15 +40,15 @@ import picocli.CommandLine.Mixin;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  wirecord apis                        # which APIs there are",
-            "  wirecord smallest Heartbeat          # what one looks like",
-            "  wirecord explain -f request.bin      # what these bytes mean",
-            "  wirecord send localhost:9092 Metadata  # what a broker says",
-            "  wirecord find topic id               # which messages have one",
-            "  wirecord proxy localhost:9092        # what clients and brokers say",
-            "  wirecord mock                        # a Kafka in memory for tests",
-            "  wirecord error 42                    # what an error code means",
-            "  wirecord COMMAND --help              # more, with examples",
+            "  wirecord apis                          # list the APIs",
+            "  wirecord smallest Heartbeat            # show a minimal message",
+            "  wirecord explain -f request.bin        # decode bytes or a capture",
+            "  wirecord send localhost:9092 Metadata  # send a request",
+            "  wirecord find topic id                 # search field names",
+            "  wirecord proxy localhost:9092          # watch live traffic",
+            "  wirecord mock                          # run an in-memory broker",
+            "  wirecord error 42                      # look up an error code",
+            "  wirecord COMMAND --help                # show options and examples",
             "  source <(wirecord generate-completion)"
         },
         subcommands = {
@@ -82,7 +82,7 @@ public final class Wirecord {
         System.setProperty("jdk.console", System.getProperty("jdk.console", "java.base"));
         StandardOutput output = StandardOutput.install();
         PrintWriter out = output.writer();
-        CommandLine command = commandLine().setOut(out);
+        CommandLine command = commandLineFor(arguments).setOut(out);
         command.setErr(FittedWriter.ofErrors(command.getErr()));
         TerminalInput.install(command);
         int code = run(command, arguments);
@@ -104,10 +104,35 @@ public final class Wirecord {
 
     /** The command, ready to run with arguments. */
     public static CommandLine commandLine() {
-        ShortErrors errors = new ShortErrors();
         Wirecord command = new Wirecord();
-        return new CommandLine(command)
-                .setExecutionStrategy(command.classPath)
+        return configure(new CommandLine(command), command.classPath);
+    }
+
+    /** The root command without its subcommands. */
+    @Command(name = "wirecord")
+    private static final class Root {
+
+        @Mixin
+        private ClassPathOption classPath = new ClassPathOption();
+    }
+
+    /** Loads only the subcommand that the first argument names, because picocli's reflection dominates the start-up time. */
+    private static CommandLine commandLineFor(String[] arguments) {
+        for (Class<?> type : Wirecord.class.getAnnotation(Command.class).subcommands()) {
+            boolean needsOthers = type == HelpCommand.class || type == CompletionCommand.class;
+            if (!needsOthers
+                    && arguments.length > 0
+                    && type.getAnnotation(Command.class).name().equals(arguments[0])) {
+                Root root = new Root();
+                return configure(new CommandLine(root).addSubcommand(type), root.classPath);
+            }
+        }
+        return commandLine();
+    }
+
+    private static CommandLine configure(CommandLine command, ClassPathOption classPath) {
+        ShortErrors errors = new ShortErrors();
+        return command.setExecutionStrategy(classPath)
                 .registerConverter(Path.class, new PathConverter())
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)

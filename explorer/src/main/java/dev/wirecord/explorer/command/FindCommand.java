@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
                 + " the schemas that mention them.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  wirecord find topic id               # which messages have one",
+            "  wirecord find topic id               # messages with a topic id",
             "  wirecord find txn",
             "  wirecord find KIP-516",
             "  wirecord find rack --json | jq -r '.[] | select(.kind == \"field\") | .name'"

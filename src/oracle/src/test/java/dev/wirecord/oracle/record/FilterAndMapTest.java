@@ -140,9 +140,7 @@ class FilterAndMapTest {
         CorruptBatchException error =
                 assertThrows(CorruptBatchException.class, () -> log.map(record -> record.withKey(null)));
 
-        assertTrue(
-                error.getMessage().contains("checksum mismatch in the inner message"),
-                error.getMessage());
+        assertTrue(error.getMessage().contains("checksum mismatch in the inner message"), error.getMessage());
         assertEquals(0, error.recordIndex().orElseThrow());
     }
 
