@@ -18,6 +18,9 @@ final class TcpConnection {
     /** How long to wait for the retransmission of bytes that were not acknowledged, and for the reply to a SYN. */
     private static final int RETRANSMISSION_MILLIS = 10_000;
 
+    /** The clock skew up to which a connection in a merged capture is recognized as a duplicate. */
+    private static final int MAX_CLOCK_SKEW_SECONDS = 60;
+
     private final TcpEndpoint[] endpoints;
     private final TcpDirection[] directions = {new TcpDirection(), new TcpDirection()};
     private final EventQueue events;
@@ -85,8 +88,12 @@ final class TcpConnection {
     boolean isReplacedBy(TcpSegment segment) {
         TcpDirection direction = directions[sideOf(segment)];
         if (segment.has(TcpSegment.SYN)) {
-            return !direction.startsAt(segment.sequence())
-                    || (close != null && segment.time().isAfter(close.time()) && !segment.has(TcpSegment.ACK));
+            if (!direction.startsAt(segment.sequence())) {
+                return true;
+            }
+            // Only synthetic captures repeat an initial sequence number at once. Otherwise, a second host captured the SYN.
+            int skewSeconds = segment.has(TcpSegment.HAS_OPTIONS) ? MAX_CLOCK_SKEW_SECONDS : 0;
+            return close != null && segment.time().isAfter(close.time().plusSeconds(skewSeconds)) && !segment.has(TcpSegment.ACK);
         }
         long distance = segment.length() == 0 ? 0 : direction.distance(segment.sequence());
         return distance < -TcpDirection.MAX_WINDOW || (close != null && distance > TcpDirection.MAX_WINDOW);

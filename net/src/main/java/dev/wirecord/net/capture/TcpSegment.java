@@ -31,6 +31,9 @@ record TcpSegment(
     static final int RST = 4;
     static final int ACK = 16;
 
+    /** Not a control bit: set if the header has options, which real TCP stacks send and synthetic captures lack. */
+    static final int HAS_OPTIONS = 1 << 8;
+
     private static final int MIN_HEADER = 20;
     private static final int FLAGS = 13;
 
@@ -46,7 +49,7 @@ record TcpSegment(
         if (start < at + MIN_HEADER || length < 0) {
             return null;
         }
-        int flags = bytes.get(at + FLAGS);
+        int flags = (bytes.get(at + FLAGS) & 0xff) | (start > at + MIN_HEADER ? HAS_OPTIONS : 0);
         int captured = Math.max(bytes.limit() - start, 0);
         return new TcpSegment(
                 TcpEndpoint.of(ip, 0),

@@ -45,4 +45,24 @@ class CombinedCapturesTest {
                 responded(1, 200),
                 listing.lines().stream().filter(line -> !line.startsWith("GAP")).toList());
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 50, 5_000, 50_000})
+    void aConnectionThatTwoHostsCapturedIsListedOnce(int skewMillis) {
+        TcpScript tcp = new TcpScript()
+                .withOptions()
+                .connect(0)
+                .send(CLIENT, 1, heartbeat(1))
+                .send(BROKER, 3, heartbeatResponse(1))
+                .flags(CLIENT, 4, FIN | ACK)
+                .flags(BROKER, 4, FIN | ACK);
+        List<Sent> merged = new ArrayList<>(tcp.packets);
+        tcp.packets.forEach(packet -> merged.add(packet.at(packet.millis() + skewMillis)));
+        merged.sort(Comparator.comparingLong(Sent::millis));
+
+        Listing listing = Listing.of(TcpScript.pcap(merged));
+
+        assertEquals(responded(1, 1), listing.lines());
+        assertEquals(List.of(), listing.warnings());
+    }
 }

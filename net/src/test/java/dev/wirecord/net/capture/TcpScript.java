@@ -39,6 +39,7 @@ final class TcpScript {
     final int[] sequence;
     final long[] offsets = new long[2];
     private final int[] ports;
+    private byte[] options = {};
 
     TcpScript() {
         this(40000, 9092, 1000, 5000);
@@ -47,6 +48,12 @@ final class TcpScript {
     TcpScript(int clientPort, int brokerPort, int clientSequence, int brokerSequence) {
         ports = new int[] {clientPort, brokerPort};
         sequence = new int[] {clientSequence, brokerSequence};
+    }
+
+    /** Adds a TCP option to the following packets, as real stacks do. */
+    TcpScript withOptions() {
+        options = TestFrames.hex("020405b4");
+        return this;
     }
 
     TcpScript connect(long millis) {
@@ -83,15 +90,16 @@ final class TcpScript {
     }
 
     private TcpScript add(int side, long millis, int flags, byte[] payload) {
-        byte[] tcp = ByteBuffer.allocate(20 + payload.length)
+        byte[] tcp = ByteBuffer.allocate(20 + options.length + payload.length)
                 .putShort((short) ports[side])
                 .putShort((short) ports[1 - side])
                 .putInt(sequence[side])
                 .putInt((flags & ACK) == 0 ? 0 : sequence[1 - side])
-                .put((byte) 0x50)
+                .put((byte) (0x50 + 4 * options.length))
                 .put((byte) flags)
                 .putShort((short) 65535)
                 .putInt(0)
+                .put(options)
                 .put(payload)
                 .array();
         ByteBuffer ip = ByteBuffer.wrap(ipv4(6, 1 + side, 2 - side, tcp));
