@@ -176,6 +176,9 @@ final class ExchangeMatcher {
         if (isTruncated && !events.keepsTruncatedResponses()) {
             abandon(call, Kind.RESPONSE_MISSING);
         } else {
+            if (time.isBefore(call.exchange().time())) {
+                events.count(Loss.NEGATIVE_LATENCIES, 1);
+            }
             now = time;
             call.conversation().answer(call.exchange(), frame);
             events.add(CaptureEvent.of(Kind.RESPONDED, call.exchange()));

@@ -21,6 +21,10 @@ enum Loss {
     SKIPPED_BYTES("byte was", "bytes were", "skipped in search of a frame boundary."),
     LATE_BYTES("byte was", "bytes were", "skipped after the end of a connection."),
     UNMATCHED_RESPONSES("response matches", "responses match", "no request."),
+    NEGATIVE_LATENCIES(
+            "response has",
+            "responses have",
+            "an earlier timestamp than the request, so latencies are unreliable; check for clock skew."),
     MALFORMED_FRAMES("frame has", "frames have", "an invalid size or header."),
     EVICTED_CONNECTIONS(
             "Kafka connection was", "Kafka connections were", "evicted to limit memory, so responses may be missing.");

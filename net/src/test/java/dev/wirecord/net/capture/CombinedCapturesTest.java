@@ -65,4 +65,19 @@ class CombinedCapturesTest {
         assertEquals(responded(1, 1), listing.lines());
         assertEquals(List.of(), listing.warnings());
     }
+
+    @Test
+    void aResponseWithAnEarlierTimestampThanItsRequestIsReported() {
+        TcpScript tcp = new TcpScript().connect(0).heartbeats(1, 2);
+        tcp.packets.replaceAll(packet -> packet.side() == CLIENT ? packet.at(packet.millis() + 10) : packet);
+        tcp.packets.sort(Comparator.comparingLong(Sent::millis));
+
+        Listing listing = Listing.of(tcp);
+
+        assertEquals(List.of("1 in 0 ms", "2 in 0 ms"), listing.lines());
+        assertEquals(
+                List.of("2 responses have an earlier timestamp than the request, so latencies are unreliable;"
+                        + " check for clock skew."),
+                listing.warnings());
+    }
 }
