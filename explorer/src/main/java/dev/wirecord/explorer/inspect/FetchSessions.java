@@ -25,6 +25,7 @@ final class FetchSessions {
     private static final class Session {
         final Map<String, Set<Integer>> partitions = new LinkedHashMap<>();
         int weight = SESSION_WEIGHT;
+        int nextEpoch;
 
         void add(String topic, int partition) {
             if (partitions
@@ -55,7 +56,11 @@ final class FetchSessions {
     /** Applies a decoded request, and replaces {@code topics} with those that it fetches. */
     void apply(ConnectionKey connection, Object request, Set<String> topics) {
         if (request instanceof FetchRequest fetch) {
-            Session session = take(connection, fetch.sessionEpoch() > 0);
+            // A request that the capture lacks may have removed any partition. ShareAcknowledge also advances the epoch of a share
+            // session, so this check is not possible there.
+            Session previous = sessions.get(connection);
+            Session session = take(connection, previous != null && previous.nextEpoch == fetch.sessionEpoch());
+            session.nextEpoch = Math.max(fetch.sessionEpoch() + 1, 1);
             for (var topic : fetch.topics()) {
                 String key = key(topic.topic(), topic.topicId());
                 topic.partitions().forEach(partition -> session.add(key, partition.partition()));

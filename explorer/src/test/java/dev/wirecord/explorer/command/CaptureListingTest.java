@@ -76,6 +76,17 @@ class CaptureListingTest {
         assertEquals("[\"billing\"]", capture.column("groups").get(4));
     }
 
+    @Test
+    void aFetchSessionForgetsItsTopicsWhenARequestIsMissing() {
+        capture.connect("app", 2)
+                .call(1, 2, 13, fetch(0, ORDERS), new FetchResponseData())
+                .call(3, 4, 13, fetch(1), new FetchResponseData())
+                .call(7, 8, 13, fetch(3, INVOICES), new FetchResponseData());
+
+        String orders = "[\"" + ORDERS + "\"]";
+        assertEquals(List.of(orders, orders, "[\"" + INVOICES + "\"]"), capture.column("topics"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--broker 7, 3 1 1 1",
