@@ -5,6 +5,8 @@ import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
 import dev.wirecord.explorer.inspect.NameText;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -22,6 +24,9 @@ final class EpochGroupHistory extends GroupHistory {
     /** A static member leaves with this epoch and keeps its assignment, so the group does not rebalance. */
     private static final int STATIC_LEAVE_EPOCH = -2;
 
+    /** Twice the default heartbeat interval, within which a response shows the epoch that a request caused. */
+    private static final Duration MAX_EPOCH_DELAY = Duration.ofSeconds(10);
+
     /** Hashes of what a member subscribes to; null while unknown. */
     private static final class Member {
         @Nullable Integer topics;
@@ -37,6 +42,12 @@ final class EpochGroupHistory extends GroupHistory {
 
     private List<Rebalance> latest = List.of();
     private int epoch = -1;
+
+    /** When a response first showed the current epoch. */
+    private Instant epochTime = Instant.MIN;
+
+    /** A subscription whose predecessor is not in the traffic. It is the trigger if a new epoch follows without another one. */
+    private @Nullable Trigger possibleChange;
 
     @Override
     void add(ExchangeDetails exchange, FieldValues request, FieldValues response) {
@@ -58,6 +69,9 @@ final class EpochGroupHistory extends GroupHistory {
             if (sent == JOIN_EPOCH && absentInstances.remove(instance) == null) {
                 join(exchange, id, isKnown, response);
             }
+            if (sent != JOIN_EPOCH && isFirstSubscription(id, request)) {
+                possibleChange = Trigger.of(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id, "");
+            }
             if (updateSubscription(id, request) && sent != JOIN_EPOCH) {
                 trigger(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id);
             }
@@ -77,6 +91,14 @@ final class EpochGroupHistory extends GroupHistory {
         } else if (received > epoch) {
             trigger(Trigger.Cause.MEMBER_REJOINED, exchange, id);
         }
+    }
+
+    /** Returns whether a subscription is the member's first in the traffic, and not part of a full heartbeat after an error. */
+    private boolean isFirstSubscription(String id, FieldValues request) {
+        Member member = members.getOrDefault(id, new Member());
+        return Fields.number(request, "RebalanceTimeoutMs", -1) == -1
+                && ((member.topics == null && request.get("SubscribedTopicNames") != null)
+                        || (member.regex == null && request.get("SubscribedTopicRegex") != null));
     }
 
     /** Returns whether the subscription changed. Clients resend an unchanged one after an error. */
@@ -108,11 +130,13 @@ final class EpochGroupHistory extends GroupHistory {
         if (received > epoch) {
             // A member's first heartbeat in the traffic only shows the current epoch, unless it changes it.
             if (pending.isEmpty() && sent != JOIN_EPOCH && (isKnown || received != sent)) {
-                // A request with a subscription that was not seen before is the likely cause.
-                boolean subscribes = request.get("SubscribedTopicNames") != null && !isKnown;
-                trigger(subscribes ? Trigger.Cause.SUBSCRIPTION_CHANGED : Trigger.Cause.NOT_VISIBLE, exchange, id);
+                Trigger unexplained = Trigger.of(Trigger.Cause.NOT_VISIBLE, exchange, id, "");
+                Trigger change = possibleChange;
+                pending.add(start(change != null && change.time().plus(MAX_EPOCH_DELAY).isAfter(unexplained.time()) ? change : unexplained));
             }
+            possibleChange = null;
             epoch = received;
+            epochTime = Trigger.responseTime(exchange);
             latest = List.copyOf(pending);
             pending.clear();
             latest.forEach(rebalance -> rebalance.setGeneration(received));
@@ -124,9 +148,20 @@ final class EpochGroupHistory extends GroupHistory {
     }
 
     private void trigger(Trigger.Cause cause, ExchangeDetails exchange, String id) {
+        Trigger trigger = Trigger.of(cause, exchange, id, "");
+        // The reader reports an exchange late if it waits for a lost packet, possibly after the epoch that it caused.
+        if (Trigger.responseTime(exchange).isBefore(epochTime)) {
+            Rebalance next = firstAfter(trigger.time()).orElse(null);
+            if (next != null && next.trigger().cause() == Trigger.Cause.NOT_VISIBLE) {
+                next.offer(trigger);
+            } else {
+                start(trigger);
+            }
+            return;
+        }
         if (pending.size() == MAX_REBALANCES) {
             pending.removeFirst();
         }
-        pending.add(start(Trigger.of(cause, exchange, id, "")));
+        pending.add(start(trigger));
     }
 }

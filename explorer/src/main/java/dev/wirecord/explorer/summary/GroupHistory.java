@@ -4,9 +4,11 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.NameText;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** The latest rebalances of one group. Subclasses derive them from the exchanges of a group protocol. */
 abstract class GroupHistory {
@@ -28,6 +30,11 @@ abstract class GroupHistory {
         rebalances.add(rebalance);
         count++;
         return rebalance;
+    }
+
+    /** Returns the first rebalance that was triggered or revealed after a time. */
+    final Optional<Rebalance> firstAfter(Instant time) {
+        return rebalances.stream().filter(each -> each.trigger().time().isAfter(time)).findFirst();
     }
 
     final Summary.Group report(String id, String type) {

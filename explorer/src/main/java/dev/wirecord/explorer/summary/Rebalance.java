@@ -33,7 +33,10 @@ public final class Rebalance {
     }
 
     void setEnd(Instant end) {
-        this.end = end;
+        // Exchanges of different connections can arrive out of order.
+        if (this.end == null || end.isAfter(this.end)) {
+            this.end = end.isBefore(trigger.time()) ? trigger.time() : end;
+        }
     }
 
     void setMissingMembers(Collection<String> members) {

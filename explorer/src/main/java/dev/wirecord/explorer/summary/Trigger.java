@@ -50,6 +50,11 @@ public record Trigger(
                 NameText.abbreviate(reason));
     }
 
+    /** Returns this request as evidence of a rebalance that something else triggered. */
+    Trigger withoutCause() {
+        return new Trigger(Cause.NOT_VISIBLE, time, api, client, clientId, memberId, reason);
+    }
+
     static Instant responseTime(ExchangeDetails exchange) {
         return exchange.time().plus(exchange.latency().orElse(Duration.ZERO));
     }
