@@ -18,6 +18,9 @@ class RequestRules implements BoundaryScanner.Rules {
     private final Set<Integer> echoes = new HashSet<>();
     private boolean hasNearMiss;
 
+    /** The stream offset of the request that {@link #hidesRequests} found last, which keeps the search linear. */
+    private long hiddenRequest = Long.MIN_VALUE;
+
     /**
      * Creates the rules for one search.
      *
@@ -113,12 +116,40 @@ class RequestRules implements BoundaryScanner.Rules {
             }
             if (isFinal
                     && scanner.startsSegment()
-                    && (isReadable || continues || (isToBroker && scanner.endsExactly()))) {
+                    && (isReadable || continues || (isToBroker && scanner.endsExactly()))
+                    && (scanner.isComplete() || !hidesRequests(scanner))) {
                 return true;
             }
         }
         hasNearMiss |= isFinal && isReadable;
         return false;
+    }
+
+    /** Returns whether the bytes of an incomplete candidate are better explained as later requests, which it would swallow. */
+    private boolean hidesRequests(BoundaryScanner scanner) {
+        ByteBuffer bytes = scanner.candidate();
+        for (int at = 1; hiddenRequest <= scanner.position() && at + headerBytes() <= bytes.limit(); at++) {
+            if (checks.isRequestStart(bytes, at) && isConfirmed(bytes.slice(at, bytes.limit() - at))) {
+                hiddenRequest = scanner.position() + at;
+            }
+        }
+        return hiddenRequest > scanner.position();
+    }
+
+    /** Returns whether a request is complete, and confirmed by the end of the bytes, by its response or by the next request. */
+    private boolean isConfirmed(ByteBuffer bytes) {
+        int end = Integer.BYTES + bytes.getInt(0);
+        if (end > bytes.limit()) {
+            return false;
+        }
+        boolean isReadable = isReadable(FrameChecks.clientId(bytes, 0));
+        if (isReadable && (end == bytes.limit() || echoes.contains(FrameChecks.correlationId(bytes, 0)))) {
+            return true;
+        }
+        return (isReadable || bytes.getShort(12) <= 0)
+                && end + headerBytes() <= bytes.limit()
+                && checks.isRequestStart(bytes, end)
+                && isContinuedByNext(bytes);
     }
 
     /** Returns whether the client id is that of the previous request, and not empty. */

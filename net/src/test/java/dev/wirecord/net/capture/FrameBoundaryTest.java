@@ -127,6 +127,17 @@ class FrameBoundaryTest {
         assertEquals(99, Listing.of(tcp).exchanges().size());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 40})
+    void aHeaderInARecordValueDoesNotSwallowTheRequestsAfterIt(int count) {
+        byte[] header = concat(int32(4_000_000), int16(14), int16(0), int32(0), string("text"));
+        TcpScript tcp = new TcpScript().send(CLIENT, 0, header).heartbeats(1, count);
+
+        assertEquals(responded(1, count), Listing.of(tcp).lines());
+        tcp.packets.removeIf(packet -> packet.side() == BROKER);
+        assertEquals(count, Listing.of(tcp).exchanges().stream().filter(each -> each.id().apiKey() == 12).count());
+    }
+
     @Test
     void anAmbiguousStartIsReported() {
         Listing listing = Listing.of(new TcpScript()
