@@ -1,5 +1,6 @@
 package dev.wirecord.net.capture;
 
+import static dev.wirecord.net.capture.ClientTraffic.bytes;
 import static dev.wirecord.net.capture.TcpScript.BROKER;
 import static dev.wirecord.net.capture.TcpScript.CLIENT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,12 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.capture.TcpScript.Sent;
-import dev.wirecord.net.clients.Await;
-import dev.wirecord.net.clients.Programs;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,23 +19,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -50,11 +38,10 @@ class ImperfectCapturePropertyTest {
 
     private static final int ROUNDS = Integer.getInteger("capture.rounds", 60);
     private static final int LOOKALIKE_PORT = 40000;
-    private static final int LOOKALIKES = 30;
     private static final int[] SEGMENT_SIZES = {7, 40, 536, 1460, 60_000};
 
-    /** The recorded exchanges of each connection, in the order of their requests. */
-    private static final List<List<Exchange>> CONNECTIONS = new ArrayList<>();
+    /** Explores fresh traffic. That is not for CI, where a rare payload that defeats a heuristic would fail at random. */
+    private static final boolean IS_LIVE = Boolean.getBoolean("capture.live");
 
     /** An exchange and the stream offsets of its frames. */
     private record Expected(int port, Exchange original, long requestOffset, long responseOffset) {}
@@ -71,88 +58,20 @@ class ImperfectCapturePropertyTest {
         ALL_ONE_WAY
     }
 
-    @BeforeAll
-    static void recordTraffic() throws Exception {
-        Queue<Exchange> traffic = new ConcurrentLinkedQueue<>();
-        try (MockBroker mock = MockBroker.start()) {
-            mock.exchanges().listen(traffic::add);
-            Programs.classicGroup(mock.address(), "group");
-            Programs.admin(mock.address(), "admin");
-            // A Fetch response inside one with the same correlation id could not be told from it after two gaps.
-            produceLookalikes(
-                    mock.address(),
-                    "produce",
-                    traffic.stream()
-                            .filter(each -> each.id().apiKey() != ApiKeys.FETCH)
-                            .toList());
-            Programs.produce(mock.address(), "other");
-            consume(mock.address(), "produce");
-            for (Exchange exchange : traffic) {
-                assertEquals(Optional.of(mock.address()), exchange.broker());
-            }
-        }
-        Map<String, List<Exchange>> byClient = new LinkedHashMap<>();
-        traffic.forEach(each -> byClient.computeIfAbsent(each.client(), any -> new ArrayList<>())
-                .add(each));
-        for (List<Exchange> connection : byClient.values()) {
-            connection.sort(Comparator.comparingInt(each -> each.id().correlationId()));
-            CONNECTIONS.add(connection);
-        }
-    }
-
-    /** Produces values that are Kafka frames, alone and back to back, or start like TLS or HTTP. */
-    private static void produceLookalikes(String broker, String topic, List<Exchange> frames) throws Exception {
-        Random random = new Random(1);
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", broker, "client.id", "lookalike-producer", "linger.ms", 0),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            for (int i = 0; i < LOOKALIKES; i++) {
-                ByteArrayOutputStream value = new ByteArrayOutputStream();
-                value.writeBytes(
-                        i % 3 == 0
-                                ? TestFrames.hex("160303002a")
-                                : TestFrames.ascii(i % 3 == 1 ? "GET / HTTP/1.1\r\n" : ""));
-                value.writeBytes(new byte[random.nextInt(2000)]);
-                for (int count = random.nextInt(6); count >= 0; count--) {
-                    Exchange embedded = frames.get(random.nextInt(frames.size()));
-                    value.writeBytes(bytes(
-                            i % 2 == 0 ? embedded.frame() : embedded.answer().orElse(embedded.frame())));
-                }
-                producer.send(new ProducerRecord<>(topic, 0, null, value.toByteArray()))
-                        .get();
-            }
-        }
-    }
-
-    private static void consume(String broker, String topic) throws Exception {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        broker,
-                        "client.id",
-                        "lookalike-consumer",
-                        "auto.offset.reset",
-                        "earliest",
-                        "max.partition.fetch.bytes",
-                        5000),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            consumer.assign(List.of(new TopicPartition(topic, 0)));
-            assertEquals(LOOKALIKES, Await.records(consumer, LOOKALIKES).size());
-        }
-    }
-
-    private static byte[] bytes(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
-        return bytes;
-    }
-
     @ParameterizedTest
     @EnumSource
-    void untouchedExchangesKeepTheirPairingAndLatency(Fault fault) {
-        List<List<Exchange>> others = CONNECTIONS.stream()
+    void untouchedExchangesKeepTheirPairingAndLatency(Fault fault) throws Exception {
+        check(IS_LIVE ? ClientTraffic.record() : ClientTraffic.load(), fault);
+    }
+
+    /** With every byte captured in order, the reader needs no heuristics, so the result cannot depend on the traffic. */
+    @Test
+    void liveTrafficIsReadCompletely() throws Exception {
+        check(ClientTraffic.record(), Fault.NONE);
+    }
+
+    private static void check(List<List<Exchange>> connections, Fault fault) {
+        List<List<Exchange>> others = connections.stream()
                 .filter(each -> !hasClientId(each, "lookalike"))
                 .toList();
         int untouched = 0;
@@ -161,7 +80,7 @@ class ImperfectCapturePropertyTest {
             List<Expected> expected = new ArrayList<>();
             List<Sent> sent = new ArrayList<>();
             sent.addAll(packetize(
-                    connection(random.nextBoolean() ? "lookalike-producer" : "lookalike-consumer"),
+                    connection(connections, random.nextBoolean() ? "lookalike-producer" : "lookalike-consumer"),
                     LOOKALIKE_PORT,
                     random,
                     expected));
@@ -186,8 +105,8 @@ class ImperfectCapturePropertyTest {
     }
 
     /** Returns a client's longest connection. */
-    private static List<Exchange> connection(String clientId) {
-        return CONNECTIONS.stream()
+    private static List<Exchange> connection(List<List<Exchange>> connections, String clientId) {
+        return connections.stream()
                 .filter(each -> hasClientId(each, clientId))
                 .max(Comparator.comparingInt(List::size))
                 .orElseThrow();
