@@ -2,6 +2,9 @@ package dev.wirecord.explorer.inspect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.explorer.text.VisibleText;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.regex.Pattern;
 
 /**
  * Identifies the broker of an exchange.
@@ -11,11 +14,29 @@ import dev.wirecord.explorer.text.VisibleText;
  */
 public record BrokerName(String address, int nodeId) {
 
+    private static final Pattern IPV6 = Pattern.compile("\\p{XDigit}{0,4}(:\\p{XDigit}{0,4}){2,7}");
+
     /** Returns the address without the port, and without the brackets of an IPv6 address. */
     public static String hostOf(String address) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /** Expands an IPv6 address, alone or as {@code [host]:port}, as captures write it. Returns any other text unchanged. */
+    static String expandIpv6(String address) {
+        int end = address.startsWith("[") ? address.indexOf(']') : -1;
+        String host = end < 0 ? address : address.substring(1, end);
+        if (!IPV6.matcher(host).matches()) {
+            return address;
+        }
+        try {
+            // In brackets, the text is parsed as a literal and never looked up.
+            String expanded = InetAddress.getByName("[" + host + "]").getHostAddress();
+            return end < 0 ? expanded : "[" + expanded + address.substring(end);
+        } catch (UnknownHostException e) {
+            return address;
+        }
     }
 
     /** Adds the members {@code broker} and {@code nodeId}, which are null if unknown. */

@@ -31,7 +31,9 @@ final class ClusterView {
         if (nodeId < 0 || host.length() > MAX_NAME_LENGTH) {
             return;
         }
-        nodeIds.put((host.contains(":") ? "[" + host + "]" : host) + ":" + port, nodeId);
+        String address = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        nodeIds.put(address, nodeId);
+        nodeIds.put(BrokerName.expandIpv6(address), nodeId);
         if (host.equals("localhost")) {
             for (String loopback : List.of("127.0.0.1", "[::1]", "[0:0:0:0:0:0:0:1]")) {
                 nodeIds.put(loopback + ":" + port, nodeId);

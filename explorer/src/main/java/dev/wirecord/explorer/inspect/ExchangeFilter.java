@@ -2,6 +2,8 @@ package dev.wirecord.explorer.inspect;
 
 import java.util.Collections;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Selects exchanges. An exchange must match each criterion that has values, and any one of its values.
@@ -12,6 +14,13 @@ import java.util.Set;
  * @param groups group ids
  */
 public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<String> topics, Set<String> groups) {
+
+    /** Adds the expanded form of each IPv6 address. */
+    public ExchangeFilter {
+        brokers = brokers.stream()
+                .flatMap(broker -> Stream.of(broker, BrokerName.expandIpv6(broker)))
+                .collect(Collectors.toUnmodifiableSet());
+    }
 
     /** Returns whether an exchange is selected; the inspector resolves the filter's topic ids. */
     public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {

@@ -30,6 +30,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -74,6 +75,18 @@ class CaptureListingTest {
         assertEquals(List.of("7", "7", "7", "7", "null"), capture.column("nodeId"));
         assertEquals("\"192.0.2.3:9092\"", capture.column("broker").get(4));
         assertEquals("[\"billing\"]", capture.column("groups").get(4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7", "2001:db8::2", "[2001:DB8::2]:9092", "2001:db8:0:0:0:0:0:2"})
+    void anIpv6AddressMatchesInAnyNotation(String broker) {
+        MetadataResponseData metadata = metadata();
+        metadata.brokers().iterator().next().setHost("2001:db8::2");
+        capture.connect("app", 2).call(1, 2, 12, new MetadataRequestData(), metadata);
+        capture.connect("app", 3).call(3, 4, 4, heartbeat("g", "m", 1), heartbeatResponse(Errors.NONE));
+        capture.convertToIpv6();
+
+        assertEquals(List.of("7"), capture.column("nodeId", "--broker", broker));
     }
 
     @Test

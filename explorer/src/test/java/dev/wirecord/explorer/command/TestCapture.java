@@ -127,6 +127,17 @@ final class TestCapture {
         }
     }
 
+    /** Moves the packets so far to IPv6: 192.0.2.N becomes 2001:db8::N. */
+    void convertToIpv6() {
+        packets.replaceAll(packet -> {
+            ByteBuffer old = packet.bytes();
+            int length = old.capacity() - 20;
+            ByteBuffer bytes = ByteBuffer.allocate(40 + length).putInt(0x60000000).putInt(length << 16 | 0x0640);
+            bytes.putLong(0x20010db8L << 32).putLong(old.get(15)).putLong(0x20010db8L << 32).putLong(old.get(19));
+            return new Packet(packet.millis(), bytes.put(old.slice(20, length)));
+        });
+    }
+
     /** Changes one byte after the first 14 in about a third of the frames. */
     void corrupt(Random random) {
         int firstChanged = 40 + 14;
