@@ -38,6 +38,7 @@ final class CapturedRecords {
     private final Map<UUID, String> names = new HashMap<>();
     private final Map<TopicPartition, SortedMap<Long, RecordBatch>> batches = new HashMap<>();
     private long skipped;
+    private long withoutAcks;
 
     private CapturedRecords() {}
 
@@ -54,6 +55,9 @@ final class CapturedRecords {
                     "Produce and Fetch requests whose records were not loaded, because a frame is missing, truncated"
                             + " or malformed: " + records.skipped + ".");
         }
+        if (records.withoutAcks > 0) {
+            warnings.accept("Produce requests with acks=0, which were not loaded because their offsets are unknown: " + records.withoutAcks + ".");
+        }
         return records.batches;
     }
 
@@ -69,7 +73,9 @@ final class CapturedRecords {
                 }
             }
         } else if (apiKey == ApiKeys.PRODUCE || apiKey == ApiKeys.FETCH) {
-            if (exchange.answer().isEmpty()) {
+            if (!exchange.expectsResponse()) {
+                withoutAcks++;
+            } else if (exchange.answer().isEmpty()) {
                 // A Fetch that is still waiting has no records to lose.
                 skipped += apiKey == ApiKeys.PRODUCE || exchange.latency().isPresent() ? 1 : 0;
             } else if (!inspector.inspect(exchange).problems().isEmpty() || !addRecords(exchange, decoder)) {

@@ -246,7 +246,8 @@ class CaptureListingTest {
         capture.connect("old", 2)
                 .request(1, 0, 2, produceV2(new SimpleRecord(1, new byte[1]), new SimpleRecord(2, new byte[1])))
                 .response(2, PRODUCED_V2.formatted(0))
-                .request(3, 0, 2, produceV2(new SimpleRecord(3, new byte[1])));
+                .request(3, 0, 2, produceV2(new SimpleRecord(3, new byte[1])))
+                .request(4, 0, 2, produceV2(new SimpleRecord(4, new byte[1])).replaceFirst("0001", "0000"));
         Path file = Files.write(directory.resolve("old.pcap"), capture.bytes());
 
         try (RunningCommand mock = RunningCommand.start("mock", "--port", "0", "--load", file.toString())) {
@@ -254,6 +255,7 @@ class CaptureListingTest {
             assertTrue(
                     mock.err().contains("not loaded, because a frame is missing, truncated or malformed: 1."),
                     mock.err());
+            assertTrue(mock.err().contains("with acks=0, which were not loaded because their offsets are unknown: 1."), mock.err());
         }
     }
 
