@@ -56,7 +56,8 @@ final class FetchSessions {
     /** Applies a decoded request, and replaces {@code topics} with those that it fetches. */
     void apply(ConnectionKey connection, Object request, Set<String> topics) {
         if (request instanceof FetchRequest fetch) {
-            // A request that the capture lacks may have removed any partition. ShareAcknowledge also advances the epoch of a share
+            // A request that the capture lacks may have removed any partition. ShareAcknowledge also advances the epoch
+            // of a share
             // session, so this check is not possible there.
             Session previous = sessions.get(connection);
             Session session = take(connection, previous != null && previous.nextEpoch == fetch.sessionEpoch());

@@ -56,7 +56,8 @@ final class CapturedRecords {
                             + " or malformed: " + records.skipped + ".");
         }
         if (records.withoutAcks > 0) {
-            warnings.accept("Produce requests with acks=0, which were not loaded because their offsets are unknown: " + records.withoutAcks + ".");
+            warnings.accept("Produce requests with acks=0, which were not loaded because their offsets are unknown: "
+                    + records.withoutAcks + ".");
         }
         return records.batches;
     }

@@ -154,7 +154,9 @@ final class ClassicGroupHistory extends GroupHistory {
             String member = memberId(leaving.get(i));
             members.remove(member);
             // The reader reports a request late if it waits for a lost packet.
-            if (previousMembers.remove(member) && latest != null && !latest.missingMembers().isEmpty()) {
+            if (previousMembers.remove(member)
+                    && latest != null
+                    && !latest.missingMembers().isEmpty()) {
                 latest.setMissingMembers(previousMembers);
             }
             signal(Trigger.of(Trigger.Cause.MEMBER_LEFT, exchange, member, Fields.string(leaving.get(i), "Reason")));

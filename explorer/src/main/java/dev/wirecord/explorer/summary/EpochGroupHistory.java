@@ -29,9 +29,11 @@ final class EpochGroupHistory extends GroupHistory {
 
     /** Hashes of what a member subscribes to; null while unknown. */
     private static final class Member {
-        @Nullable Integer topics;
+        @Nullable
+        Integer topics;
 
-        @Nullable Integer regex;
+        @Nullable
+        Integer regex;
     }
 
     private final Map<String, Member> members = new HashMap<>();
@@ -132,7 +134,10 @@ final class EpochGroupHistory extends GroupHistory {
             if (pending.isEmpty() && sent != JOIN_EPOCH && (isKnown || received != sent)) {
                 Trigger unexplained = Trigger.of(Trigger.Cause.NOT_VISIBLE, exchange, id, "");
                 Trigger change = possibleChange;
-                pending.add(start(change != null && change.time().plus(MAX_EPOCH_DELAY).isAfter(unexplained.time()) ? change : unexplained));
+                pending.add(start(
+                        change != null && change.time().plus(MAX_EPOCH_DELAY).isAfter(unexplained.time())
+                                ? change
+                                : unexplained));
             }
             possibleChange = null;
             epoch = received;

@@ -34,7 +34,9 @@ abstract class GroupHistory {
 
     /** Returns the first rebalance that was triggered or revealed after a time. */
     final Optional<Rebalance> firstAfter(Instant time) {
-        return rebalances.stream().filter(each -> each.trigger().time().isAfter(time)).findFirst();
+        return rebalances.stream()
+                .filter(each -> each.trigger().time().isAfter(time))
+                .findFirst();
     }
 
     final Summary.Group report(String id, String type) {

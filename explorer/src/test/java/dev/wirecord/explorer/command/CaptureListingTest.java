@@ -255,7 +255,9 @@ class CaptureListingTest {
             assertTrue(
                     mock.err().contains("not loaded, because a frame is missing, truncated or malformed: 1."),
                     mock.err());
-            assertTrue(mock.err().contains("with acks=0, which were not loaded because their offsets are unknown: 1."), mock.err());
+            assertTrue(
+                    mock.err().contains("with acks=0, which were not loaded because their offsets are unknown: 1."),
+                    mock.err());
         }
     }
 

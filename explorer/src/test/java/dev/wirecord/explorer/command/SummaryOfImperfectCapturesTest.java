@@ -44,10 +44,13 @@ class SummaryOfImperfectCapturesTest {
     }
 
     private static JoinGroupResponseData joined(int generation, String member, String... members) {
-        JoinGroupResponseData response = new JoinGroupResponseData().setGenerationId(generation).setMemberId(member);
+        JoinGroupResponseData response =
+                new JoinGroupResponseData().setGenerationId(generation).setMemberId(member);
         for (String each : members) {
             response.members()
-                    .add(new JoinGroupResponseData.JoinGroupResponseMember().setMemberId(each).setMetadata(new byte[100]));
+                    .add(new JoinGroupResponseData.JoinGroupResponseMember()
+                            .setMemberId(each)
+                            .setMetadata(new byte[100]));
         }
         return response;
     }
@@ -80,7 +83,12 @@ class SummaryOfImperfectCapturesTest {
         String longId = "a".repeat(100);
         a.call(100, 200, 9, join(longId), joined(2, longId));
         LeaveGroupRequestData.MemberIdentity member = new LeaveGroupRequestData.MemberIdentity().setMemberId(longId);
-        a.call(300, 301, 5, new LeaveGroupRequestData().setGroupId("g").setMembers(List.of(member)), new LeaveGroupResponseData());
+        a.call(
+                300,
+                301,
+                5,
+                new LeaveGroupRequestData().setGroupId("g").setMembers(List.of(member)),
+                new LeaveGroupResponseData());
 
         assertEquals(List.of("2 MEMBER_REJOINED a", "null MEMBER_LEFT a"), triggers(100));
     }
@@ -110,7 +118,10 @@ class SummaryOfImperfectCapturesTest {
     }
 
     private static ConsumerGroupHeartbeatRequestData member(String id, int epoch) {
-        return new ConsumerGroupHeartbeatRequestData().setGroupId("g").setMemberId(id).setMemberEpoch(epoch);
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("g")
+                .setMemberId(id)
+                .setMemberEpoch(epoch);
     }
 
     private static ConsumerGroupHeartbeatResponseData epoch(int epoch) {
@@ -128,7 +139,12 @@ class SummaryOfImperfectCapturesTest {
 
     @Test
     void aFullHeartbeatAfterAnErrorIsNotASubscriptionChange() {
-        a.call(100, 101, 1, member("a", 5).setRebalanceTimeoutMs(300_000).setSubscribedTopicNames(List.of("orders")), epoch(6));
+        a.call(
+                100,
+                101,
+                1,
+                member("a", 5).setRebalanceTimeoutMs(300_000).setSubscribedTopicNames(List.of("orders")),
+                epoch(6));
 
         assertEquals(List.of("6 NOT_VISIBLE a"), triggers());
     }

@@ -132,8 +132,12 @@ final class TestCapture {
         packets.replaceAll(packet -> {
             ByteBuffer old = packet.bytes();
             int length = old.capacity() - 20;
-            ByteBuffer bytes = ByteBuffer.allocate(40 + length).putInt(0x60000000).putInt(length << 16 | 0x0640);
-            bytes.putLong(0x20010db8L << 32).putLong(old.get(15)).putLong(0x20010db8L << 32).putLong(old.get(19));
+            ByteBuffer bytes =
+                    ByteBuffer.allocate(40 + length).putInt(0x60000000).putInt(length << 16 | 0x0640);
+            bytes.putLong(0x20010db8L << 32)
+                    .putLong(old.get(15))
+                    .putLong(0x20010db8L << 32)
+                    .putLong(old.get(19));
             return new Packet(packet.millis(), bytes.put(old.slice(20, length)));
         });
     }

@@ -91,9 +91,12 @@ final class TcpConnection {
             if (!direction.startsAt(segment.sequence())) {
                 return true;
             }
-            // Only synthetic captures repeat an initial sequence number at once. Otherwise, a second host captured the SYN.
+            // Only synthetic captures repeat an initial sequence number at once. Otherwise, a second host captured the
+            // SYN.
             int skewSeconds = segment.has(TcpSegment.HAS_OPTIONS) ? MAX_CLOCK_SKEW_SECONDS : 0;
-            return close != null && segment.time().isAfter(close.time().plusSeconds(skewSeconds)) && !segment.has(TcpSegment.ACK);
+            return close != null
+                    && segment.time().isAfter(close.time().plusSeconds(skewSeconds))
+                    && !segment.has(TcpSegment.ACK);
         }
         long distance = segment.length() == 0 ? 0 : direction.distance(segment.sequence());
         return distance < -TcpDirection.MAX_WINDOW || (close != null && distance > TcpDirection.MAX_WINDOW);

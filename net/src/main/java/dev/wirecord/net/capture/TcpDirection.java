@@ -141,7 +141,8 @@ final class TcpDirection {
         return peers.hasAck() && offset - Math.max(next(), sent) <= MAX_WINDOW ? Math.min(offset, end) : Long.MIN_VALUE;
     }
 
-    @Nullable Chunk peek() {
+    @Nullable
+    Chunk peek() {
         return stream.peek();
     }
 

@@ -4,36 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.RecordingReader;
+import dev.wirecord.conversation.RecordingWriter;
+import dev.wirecord.conversation.Redactor;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.clients.Programs;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-
-import dev.wirecord.conversation.RecordingReader;
-import dev.wirecord.conversation.RecordingWriter;
-import dev.wirecord.conversation.Redactor;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.TreeMap;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Traffic of kafka-clients, as the exchanges of each connection in the order of their requests. It differs from run to run, so one
@@ -62,7 +61,8 @@ final class ClientTraffic {
 
     private static void save(List<List<Exchange>> connections) throws IOException {
         Redactor redactor = new Redactor(Listing.REGISTRY).withRecordValues();
-        try (RecordingWriter writer = new RecordingWriter(new GZIPOutputStream(Files.newOutputStream(RECORDING)), redactor)) {
+        try (RecordingWriter writer =
+                new RecordingWriter(new GZIPOutputStream(Files.newOutputStream(RECORDING)), redactor)) {
             for (List<Exchange> connection : connections) {
                 for (Exchange exchange : connection) {
                     writer.write(exchange);
@@ -99,7 +99,9 @@ final class ClientTraffic {
         Map<String, Map<Integer, Exchange>> byClient = new LinkedHashMap<>();
         traffic.forEach(each -> byClient.computeIfAbsent(each.client(), any -> new TreeMap<>())
                 .putIfAbsent(each.id().correlationId(), each));
-        return byClient.values().stream().map(each -> List.copyOf(each.values())).toList();
+        return byClient.values().stream()
+                .map(each -> List.copyOf(each.values()))
+                .toList();
     }
 
     /** Produces values that are Kafka frames, alone and back to back, or start like TLS or HTTP. */

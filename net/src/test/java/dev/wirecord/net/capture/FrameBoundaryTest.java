@@ -135,7 +135,11 @@ class FrameBoundaryTest {
 
         assertEquals(responded(1, count), Listing.of(tcp).lines());
         tcp.packets.removeIf(packet -> packet.side() == BROKER);
-        assertEquals(count, Listing.of(tcp).exchanges().stream().filter(each -> each.id().apiKey() == 12).count());
+        assertEquals(
+                count,
+                Listing.of(tcp).exchanges().stream()
+                        .filter(each -> each.id().apiKey() == 12)
+                        .count());
     }
 
     @Test
