@@ -137,8 +137,10 @@ final class TcpDirection {
     /** Returns the offset up to which the peer had received this stream when it sent a segment. */
     long acknowledgedBy(TcpSegment peers) {
         long offset = stream.offsetOf(peers.ack());
+        // After other acknowledgment numbers, 0 is a wrap-around and not the placeholder of a synthetic capture.
+        boolean hasAck = peers.hasAck() || (peers.has(TcpSegment.ACK) && acknowledged != Long.MIN_VALUE);
         // After a long gap, such as a missing file of a rotated capture, the sender is far ahead of the next byte.
-        return peers.hasAck() && offset - Math.max(next(), sent) <= MAX_WINDOW ? Math.min(offset, end) : Long.MIN_VALUE;
+        return hasAck && offset - Math.max(next(), sent) <= MAX_WINDOW ? Math.min(offset, end) : Long.MIN_VALUE;
     }
 
     @Nullable

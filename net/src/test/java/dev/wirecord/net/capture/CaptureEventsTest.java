@@ -293,6 +293,16 @@ class CaptureEventsTest {
     }
 
     @Test
+    void aResponseWaitsForItsRequestWhenTheAcknowledgmentNumberWrapsToZero() {
+        TcpScript tcp = new TcpScript(40000, 9092, -1 - heartbeat(1).length, 5000)
+                .connect(0)
+                .heartbeats(1, 1);
+        Collections.swap(tcp.packets, 3, 4);
+
+        assertEquals(responded(1, 1), Listing.of(tcp).lines());
+    }
+
+    @Test
     void aRetransmittedSynDoesNotRestartTheConnection() {
         TcpScript tcp = inFlight();
         tcp.packets.addAll(List.of(tcp.packets.get(0).at(2), tcp.packets.get(1).at(2)));
