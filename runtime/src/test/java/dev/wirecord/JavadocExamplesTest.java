@@ -50,7 +50,7 @@ class JavadocExamplesTest {
                 String clientId;
                 Conversation conversation;
                 ByteBuffer frame;
-                ByteBuffer answer;
+                ByteBuffer response;
                 Path file;
 
                 void send(ByteBuffer frame) {}

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
  * <pre>{@code
  * BrokerAddresses addresses =
  *         new BrokerAddresses(registry, broker -> broker.at("gateway.example.com", 19092 + broker.nodeId()));
- * Exchange exchange = conversation.response(answer);
- * conversation.answer(exchange, addresses.replace(exchange, answer)).forEach(this::send);
+ * Exchange exchange = conversation.response(response);
+ * conversation.answer(exchange, addresses.replace(exchange, response)).forEach(this::send);
  * }</pre>
  *
  * <p>Thread-safe if the replacement is. Instances are cheap to create.

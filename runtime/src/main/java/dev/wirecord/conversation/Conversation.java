@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * also works for unknown APIs.
  *
  * <pre>{@code
- * conversation.request(request); // from the client; forward it to the broker
+ * conversation.request(frame); // from the client; forward it to the broker
  * Exchange exchange = conversation.response(response); // from the broker; inspect or modify it
  * conversation.answer(exchange, response).forEach(this::send);
  * }</pre>

@@ -46,7 +46,7 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
             int previous = fields.get(i - 1).tag();
             if (Integer.compareUnsigned(tag, previous) <= 0) {
                 throw new IllegalArgumentException(
-                        "tag " + Integer.toUnsignedString(tag) + " after tag " + Integer.toUnsignedString(previous));
+                        "tags must ascend, but tag " + Integer.toUnsignedString(tag) + " follows tag " + Integer.toUnsignedString(previous));
             }
         }
         return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields);
