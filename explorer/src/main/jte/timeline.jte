@@ -101,7 +101,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 @endif
 @endfor
 <select id="error" aria-label="Error">
-<option value="">Any outcome</option>
+<option value="">Any result</option>
 <option value="any">Any error (${page.wrong()})</option>
 <option value="none">No response (${page.unanswered()})</option>
 @if(overview.undecoded() > 0)
@@ -111,7 +111,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 <option>${error.name()}</option>
 @endfor
 </select>
-<input type="search" id="words" aria-label="Search the list" placeholder="Search the list" autocomplete="off" spellcheck="false" aria-keyshortcuts="/">
+<input type="search" id="words" aria-label="Search the list" placeholder="Search" autocomplete="off" spellcheck="false" aria-keyshortcuts="/">
 <p id="left" role="status"></p>
 </form>
 <p class="heads" aria-hidden="true"><span>#</span><span>Time</span><span>Clock</span><span>Client</span><span>Broker</span><span>API</span><span>Bytes</span><span>Latency</span><span>Topics, groups, errors</span></p>

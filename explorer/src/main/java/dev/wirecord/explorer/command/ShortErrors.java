@@ -52,7 +52,7 @@ public final class ShortErrors implements IExecutionExceptionHandler, IParameter
                 return "unexpected argument " + first;
             }
             boolean isError = ErrorNames.find(first).isPresent();
-            return "no command is named " + first
+            return "unknown command " + first
                     + (isError ? "; \"wirecord error " + first + "\" explains the error" : "");
         }
         return error.getMessage();

@@ -236,11 +236,11 @@ class ListingTest {
 
     @Test
     void namesTheArgumentThatNoCommandTakes() {
-        assertTrue(Run.of("exlpain", "00").expect(2).err().startsWith("wirecord: no command is named exlpain\n"));
+        assertTrue(Run.of("exlpain", "00").expect(2).err().startsWith("wirecord: unknown command exlpain\n"));
         assertTrue(Run.of("42")
                 .expect(2)
                 .err()
-                .startsWith("wirecord: no command is named 42; \"wirecord error 42\" explains the error\n"));
+                .startsWith("wirecord: unknown command 42; \"wirecord error 42\" explains the error\n"));
         assertTrue(Run.of("apis", "Fetch").expect(2).err().startsWith("wirecord: unexpected argument Fetch\n"));
     }
 

@@ -35,7 +35,7 @@ final class RecordNames {
             String question = NearestNames.question(name, candidates);
             throw new ParameterException(
                     command,
-                    "no message is named " + name + (question.isEmpty() ? "." : "; " + question)
+                    "unknown message " + name + (question.isEmpty() ? "." : "; " + question)
                             + " Custom messages must be on --class-path or WIRECORD_CLASSPATH.");
         }
         if (classes.size() > 1) {
