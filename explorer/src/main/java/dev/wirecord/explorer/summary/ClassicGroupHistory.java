@@ -78,7 +78,7 @@ final class ClassicGroupHistory extends GroupHistory {
                 ? Trigger.Cause.MEMBER_JOINED
                 : Trigger.Cause.MEMBER_REJOINED;
         Trigger trigger = Trigger.of(cause, exchange, id, firstReason == null ? reason : firstReason);
-        if (reason.equals(ALREADY_REBALANCING)) {
+        if (reason.equals(ALREADY_REBALANCING) || (id.isEmpty() && cause == Trigger.Cause.MEMBER_REJOINED)) {
             trigger = trigger.withoutCause();
         }
         if (succeeded(response) && response.has("GenerationId")) {

@@ -72,7 +72,12 @@ final class EpochGroupHistory extends GroupHistory {
                 join(exchange, id, isKnown, response);
             }
             if (sent != JOIN_EPOCH && isFirstSubscription(id, request)) {
-                possibleChange = Trigger.of(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id, "");
+                Trigger change = Trigger.of(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id, "");
+                if (isLate(exchange)) {
+                    explainEarlier(change);
+                } else {
+                    possibleChange = change;
+                }
             }
             if (updateSubscription(id, request) && sent != JOIN_EPOCH) {
                 trigger(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id);
@@ -154,12 +159,8 @@ final class EpochGroupHistory extends GroupHistory {
 
     private void trigger(Trigger.Cause cause, ExchangeDetails exchange, String id) {
         Trigger trigger = Trigger.of(cause, exchange, id, "");
-        // The reader reports an exchange late if it waits for a lost packet, possibly after the epoch that it caused.
-        if (Trigger.responseTime(exchange).isBefore(epochTime)) {
-            Rebalance next = firstAfter(trigger.time()).orElse(null);
-            if (next != null && next.trigger().cause() == Trigger.Cause.NOT_VISIBLE) {
-                next.offer(trigger);
-            } else {
+        if (isLate(exchange)) {
+            if (!explainEarlier(trigger)) {
                 start(trigger);
             }
             return;
@@ -168,5 +169,20 @@ final class EpochGroupHistory extends GroupHistory {
             pending.removeFirst();
         }
         pending.add(start(trigger));
+    }
+
+    /** Returns whether an exchange precedes the current epoch. The reader reports it late if it waits for a lost packet. */
+    private boolean isLate(ExchangeDetails exchange) {
+        return Trigger.responseTime(exchange).isBefore(epochTime);
+    }
+
+    /** Makes a request the trigger of the rebalance that followed it, and returns false if that already has one. */
+    private boolean explainEarlier(Trigger trigger) {
+        Rebalance next = firstAfter(trigger.time()).orElse(null);
+        if (next == null || next.trigger().cause() != Trigger.Cause.NOT_VISIBLE) {
+            return false;
+        }
+        next.offer(trigger);
+        return true;
     }
 }

@@ -80,17 +80,26 @@ class SummaryOfImperfectCapturesTest {
 
     @Test
     void truncatedRequestsKeepTheirCause() {
-        String longId = "a".repeat(100);
-        a.call(100, 200, 9, join(longId), joined(2, longId));
+        // The long client id pushes the member id past the snap length in the requests, but not in the response.
+        Connection c = capture.connect("c".repeat(30), 2);
+        String longId = "m".repeat(20);
+        c.call(100, 200, 9, join(longId), joined(2, longId));
         LeaveGroupRequestData.MemberIdentity member = new LeaveGroupRequestData.MemberIdentity().setMemberId(longId);
-        a.call(
+        c.call(
                 300,
                 301,
                 5,
                 new LeaveGroupRequestData().setGroupId("g").setMembers(List.of(member)),
                 new LeaveGroupResponseData());
 
-        assertEquals(List.of("2 MEMBER_REJOINED a", "null MEMBER_LEFT a"), triggers(100));
+        assertEquals(List.of("2 MEMBER_REJOINED", "null MEMBER_LEFT"), rows(rebalances(100), "generation", "cause"));
+    }
+
+    @Test
+    void aJoinGroupWithoutAnyCapturedMemberIdHasNoVisibleCause() {
+        a.request(100, 9, join("a".repeat(100)));
+
+        assertEquals(List.of("null NOT_VISIBLE a"), triggers(100));
     }
 
     @Test
@@ -135,6 +144,21 @@ class SummaryOfImperfectCapturesTest {
         b.call(200, 201, 1, member("b", 5), epoch(6));
 
         assertEquals(List.of("6 SUBSCRIPTION_CHANGED a"), triggers());
+    }
+
+    @Test
+    void aSubscriptionThatIsReadLateDoesNotExplainALaterEpoch() {
+        a.call(10, 11, 1, member("a", 5), epoch(5));
+        // After a lost packet, the reader holds this connection's next exchange back for 32 packets.
+        b.call(20, 21, 1, member("b", 5), epoch(5)).loseLastPacket();
+        b.call(100, 101, 1, member("b", 5).setSubscribedTopicNames(List.of("orders")), epoch(5));
+        a.call(200, 201, 1, member("a", 5), epoch(6));
+        for (int at = 300; at < 5_000; at += 100) {
+            a.call(at, at + 1, 1, member("a", 6), epoch(6));
+        }
+        a.call(6_000, 6_001, 1, member("a", 6), epoch(7));
+
+        assertEquals(List.of("6 SUBSCRIPTION_CHANGED b", "7 NOT_VISIBLE a"), triggers());
     }
 
     @Test

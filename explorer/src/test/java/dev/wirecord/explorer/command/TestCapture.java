@@ -96,6 +96,10 @@ final class TestCapture {
                     ByteBuffer.allocate(4 + body.length).putInt(id).put(body).flip());
         }
 
+        void loseLastPacket() {
+            packets.remove(packets.size() - 1);
+        }
+
         private RequestHeaderData header(short apiKey, int version) {
             return new RequestHeaderData()
                     .setRequestApiKey(apiKey)
