@@ -45,8 +45,8 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
             int tag = fields.get(i).tag();
             int previous = fields.get(i - 1).tag();
             if (Integer.compareUnsigned(tag, previous) <= 0) {
-                throw new IllegalArgumentException(
-                        "tags must ascend, but tag " + Integer.toUnsignedString(tag) + " follows tag " + Integer.toUnsignedString(previous));
+                throw new IllegalArgumentException("tags must ascend, but tag " + Integer.toUnsignedString(tag)
+                        + " follows tag " + Integer.toUnsignedString(previous));
             }
         }
         return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields);

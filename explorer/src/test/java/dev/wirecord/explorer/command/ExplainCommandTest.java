@@ -267,7 +267,7 @@ class ExplainCommandTest {
                 .out();
 
         assertTrue(out.contains("ProduceRequest v2"), out);
-        assertTrue(out.contains("the schema is from Kafka 3.9"), out);
+        assertTrue(out.contains("the schema is that of Kafka 3.9"), out);
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Versions that Kafka 4 dropped. The bytes are written by hand after the protocol guide of Kafka 3.9. */
 class OlderVersionsTest {
 
-    private static final String DROPPED = "Kafka 4 no longer supports this version: the schema is from Kafka 3.9.";
+    private static final String DROPPED = "Kafka 4 no longer has this version: the schema is that of Kafka 3.9.";
 
     /** ListOffsets v0: replica -1, topic "t", partition 3, the latest timestamp, one offset. */
     private static final String BODY = "ffffffff 00000001 0001 74 00000001 00000003 ffffffffffffffff 00000001";

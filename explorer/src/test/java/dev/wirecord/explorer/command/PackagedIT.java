@@ -203,7 +203,7 @@ class PackagedIT {
         assertTrue(run(environment, "", LAUNCHER.toString(), "site", "--output=~nobody/site")
                 .expect(2)
                 .err()
-                .contains("write the whole path"));
+                .contains("is expanded only by a shell; use the full path"));
     }
 
     private static Run run(Map<String, String> environment, String input, String... command)

@@ -50,7 +50,7 @@ class SiteCommandTest {
     @Test
     void refusesStandardOutput() {
         assertEquals(2, run("site", "-o", "-"));
-        assertTrue(err.toString().startsWith("wirecord: the pages are many files"), err.toString());
+        assertTrue(err.toString().startsWith("wirecord: --output must be a directory, but was -"), err.toString());
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class MessageSequence implements Iterator<Recognition> {
 
     /** What there is to say of a message that only an older Kafka has. */
     public static final String OLDER =
-            "Kafka 4 no longer supports this version: the schema is from Kafka " + OlderKafka.RELEASE + ".";
+            "Kafka 4 no longer has this version: the schema is that of Kafka " + OlderKafka.RELEASE + ".";
 
     /** How many packets of a message may be there without its beginning. */
     private static final int MAX_PIECES = 1000;
