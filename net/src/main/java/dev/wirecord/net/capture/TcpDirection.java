@@ -143,8 +143,7 @@ final class TcpDirection {
         return hasAck && offset - Math.max(next(), sent) <= MAX_WINDOW ? Math.min(offset, end) : Long.MIN_VALUE;
     }
 
-    @Nullable
-    Chunk peek() {
+    @Nullable Chunk peek() {
         return stream.peek();
     }
 
