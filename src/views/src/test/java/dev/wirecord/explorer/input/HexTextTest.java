@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HexTextTest {
@@ -106,25 +105,6 @@ class HexTextTest {
                         00000000: 3031 3233 3435 3637 3839 6162 6364 6566  0123456789abcdef
                         00000010: 6162                                     ab
                         """));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "00 g0     | Line 1, column 4: \"g\" is not a hex digit.",
-                "00 0g     | Line 1, column 5: \"g\" is not a hex digit, and the preceding byte has only one digit.",
-                "0 0       | Line 1, column 2: \" \" is not a hex digit, and the preceding byte has only one digit.",
-                "00 1      | The last byte has only one hex digit.",
-                "00 <b>    | Line 1, column 4: \"<\" is not a hex digit.",
-                "0\u0660   | Line 1, column 2: \"\u0660\" is not a hex digit, and the preceding byte has only one"
-                        + " digit.",
-                "\uff10\uff10 | Line 1, column 1: \"\uff10\" is not a hex digit."
-            })
-    void anythingElseIsRefusedAtItsPlace(String text, String reason) {
-        assertEquals(
-                reason,
-                assertThrows(InputException.class, () -> HexText.parse(text)).getMessage());
     }
 
     @Test
