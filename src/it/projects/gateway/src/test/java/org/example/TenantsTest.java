@@ -183,8 +183,11 @@ class TenantsTest {
         try (BufferedReader output = first.inputReader()) {
             String ready = output.readLine();
             assertTrue(ready != null && ready.startsWith("Listening on "), ready);
+            String bothInstances = ready.substring("Listening on ".length()) + ",127.0.0.1:" + secondPort;
+            // Before this trigger (five minutes by default), a client rebootstraps only if all three brokers happen to
+            // be in reconnect backoff when a metadata update is due.
             Clients tenant =
-                    A.with("bootstrap.servers", ready.substring("Listening on ".length()) + ",127.0.0.1:" + secondPort);
+                    A.with("bootstrap.servers", bothInstances).with("metadata.recovery.rebootstrap.trigger.ms", 5000);
             try (KafkaProducer<String, String> producer =
                             tenant.with("transactional.id", "mover").producer();
                     KafkaConsumer<String, String> consumer = tenant.consumer("movers")) {
