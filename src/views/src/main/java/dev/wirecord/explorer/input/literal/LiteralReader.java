@@ -30,13 +30,6 @@ final class LiteralReader {
             "data",
             "buffer");
 
-    /** Types that turn one number into a byte, as functions do. */
-    private static final Set<String> CASTS = Set.of("byte", "uint8", "int8", "char", "u8", "i8", "uint8_t");
-
-    /** Other words that convert a number without changing it. */
-    private static final Set<String> CONVERSIONS =
-            Set.of("as", "signed", "unsigned", "int8_t", "u_char", "sbyte", "Byte", "toByte", "UInt8", "Int8");
-
     /** Operators whose result would have to be computed. */
     private static final String OPERATORS = "*&+|/%~-?";
 
@@ -175,47 +168,18 @@ final class LiteralReader {
         }
         word = text.substring(start, at);
         wordEnd = at;
-        boolean isStringPrefix = word.length() <= 2 && (text.startsWith("'", at) || text.startsWith("\"", at));
-        if (!isStringPrefix && !CASTS.contains(word) && !CONVERSIONS.contains(word)) {
+        if (SourceWords.isUnknownName(text, start, at)) {
             numbers.addUnknown(start, at);
-            if (isConcatenated(start)) {
+            if (SourceWords.isConcatenated(text, start, at)) {
                 concatenated.addUnknown(start, at);
             }
         }
-        String lower = word.toLowerCase(Locale.ROOT);
-        isBase64 |= lower.contains("b64") || lower.contains("base64") || lower.equals("atob");
+        isBase64 |= SourceWords.decodesBase64(word);
         // The names that Wireshark gives to what the two sides of a stream have said.
         speaker = word.startsWith("peer0_") ? Speaker.ONE : word.startsWith("peer1_") ? Speaker.OTHER : speaker;
         if (language.isEmpty()) {
-            boolean isOfGo = word.equals("byte") && start > 0 && text.charAt(start - 1) == ']';
-            language = isOfGo ? "Go" : languageOf(word);
+            language = SourceWords.languageOf(text, start, at);
         }
-    }
-
-    /** Returns whether the word that has just been read is a variable beside a plus sign, as in {@code b"\\x00" + body}. */
-    private boolean isConcatenated(int start) {
-        int before = start - 1;
-        while (before >= 0 && Letters.isSpace(text.charAt(before))) {
-            before--;
-        }
-        int after = at;
-        while (after < text.length() && text.charAt(after) == ' ') {
-            after++;
-        }
-        boolean endsOperand = after == text.length() || "+;,)\r\n#".indexOf(text.charAt(after)) >= 0;
-        return (before >= 0 && text.charAt(before) == '+' && endsOperand)
-                || (text.startsWith("+", after) && !text.startsWith("+=", after) && !isBeforeDigit(after + 1));
-    }
-
-    private static String languageOf(String word) {
-        return switch (word) {
-            case "char", "uint8_t", "unsigned" -> "C";
-            case "byte" -> "Java";
-            case "u8", "i8" -> "Rust";
-            case "bytes", "bytearray" -> "Python";
-            case "Uint8Array", "Buffer" -> "JavaScript";
-            default -> "";
-        };
     }
 
     private void number(char closing, NumberList numbers) {
@@ -288,7 +252,7 @@ final class LiteralReader {
     private void open(char opening, NumberList around) {
         int start = at++;
         boolean isAfterWord = wordEnd == start;
-        if (opening == '(' && isAfterWord && CASTS.contains(word)) {
+        if (opening == '(' && isAfterWord && SourceWords.isCast(word)) {
             isForeign |= !group(')', around);
             return;
         }
