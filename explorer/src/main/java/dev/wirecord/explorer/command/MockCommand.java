@@ -9,6 +9,7 @@ import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.LogLines;
+import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.mock.MockCluster;
 import dev.wirecord.explorer.storage.TopicMessages;
@@ -91,6 +92,9 @@ public final class MockCommand implements Callable<Integer> {
         Consumer<Exchange> printer = logsRequests ? printer() : exchange -> {};
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
+        if (recording != null) {
+            FileArgument.requireNotDirectory(recording);
+        }
         LogLines.install(err);
         try (MockCluster kafka = MockSetup.start(options, spec.commandLine())) {
             topics.forEach(topic -> create(kafka, topic));

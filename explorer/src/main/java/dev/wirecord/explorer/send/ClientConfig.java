@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.send;
 
+import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.SavedText;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class ClientConfig {
      * properties file in ISO 8859-1, as for Kafka's tools, unless it has a byte order mark.
      */
     static ClientConfig read(Path file) throws IOException {
+        FileArgument.requireNotDirectory(file);
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);

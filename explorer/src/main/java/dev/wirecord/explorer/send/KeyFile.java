@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.send;
 
+import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.input.InputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,7 @@ public record KeyFile(Path path, @Nullable String password) {
      * @throws InputException if it has no readable certificate
      */
     KeyStore read() throws IOException {
+        FileArgument.requireNotDirectory(path);
         String text = Files.readString(path, StandardCharsets.ISO_8859_1);
         try {
             KeyStore store = text.contains(PEM) ? PemText.keyStore(text, toString(), password) : keyStore();

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.command.option;
 
 import dev.wirecord.explorer.command.PathConverter;
+import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.input.ForeignBytes;
 import dev.wirecord.explorer.input.InputException;
 import java.io.IOException;
@@ -38,9 +39,7 @@ public final class InputFile {
         if (file == null || isStandard(file)) {
             return requireFit("Standard input", System.in.readNBytes(MAX_BYTES + 1));
         }
-        if (Files.isDirectory(file)) {
-            throw new InputException(file + " must be a file, but is a directory");
-        }
+        FileArgument.requireNotDirectory(file);
         if (Files.size(file) <= MAX_BYTES) {
             return requireFit(file.toString(), Files.readAllBytes(file));
         }
