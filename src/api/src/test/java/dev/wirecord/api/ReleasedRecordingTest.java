@@ -1,5 +1,6 @@
 package dev.wirecord.api;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.wirecord.conversation.Exchange;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Reads a recording that an earlier release wrote. {@code released/README.md} describes it. */
+/** Reads recordings that earlier releases wrote. {@code released/README.md} describes them. */
 class ReleasedRecordingTest {
 
     private static final Path RECORDINGS = Compilation.RELEASED.resolve("recordings");
@@ -24,13 +25,33 @@ class ReleasedRecordingTest {
     @Test
     void readsEveryFieldOfEveryExchangeInFormat1() throws IOException {
         List<String> lines = new ArrayList<>();
-        try (RecordingReader reader = new RecordingReader(Files.newInputStream(RECORDINGS.resolve("format1.bin")))) {
-            for (Optional<Exchange> next = reader.next(); next.isPresent(); next = reader.next()) {
-                lines.addAll(describe(next.get()));
-            }
+        for (Exchange exchange : readAll("format1.bin")) {
+            lines.addAll(describe(exchange));
         }
 
         assertIterableEquals(Files.readAllLines(RECORDINGS.resolve("format1.txt")), lines);
+    }
+
+    @Test
+    void readsEveryFieldOfEveryExchangeInFormat2() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Exchange exchange : readAll("format2.bin")) {
+            lines.addAll(describe(exchange));
+            lines.add("  broker=" + exchange.broker().orElse("none"));
+        }
+
+        assertIterableEquals(Files.readAllLines(RECORDINGS.resolve("format2.txt")), lines);
+    }
+
+    private static List<Exchange> readAll(String fileName) throws IOException {
+        List<Exchange> exchanges = new ArrayList<>();
+        try (RecordingReader reader = new RecordingReader(Files.newInputStream(RECORDINGS.resolve(fileName)))) {
+            for (Optional<Exchange> next = reader.next(); next.isPresent(); next = reader.next()) {
+                exchanges.add(next.get());
+            }
+            assertEquals(0, reader.unreadBytes());
+        }
+        return exchanges;
     }
 
     private static List<String> describe(Exchange exchange) {
