@@ -32,10 +32,11 @@ final class Compilation {
     }
 
     /** Compiles a copy of the files in {@code sourceDirectory}, and returns the directory of the classes. */
-    static Path compile(Path sourceDirectory, Path project, String processorOption) throws IOException {
+    static Path compile(Path sourceDirectory, Path project, String... processorOptions) throws IOException {
         Path classes = Files.createDirectories(project.resolve("target").resolve("classes"));
-        List<String> options = List.of(
-                "--release", "17", "-Xlint:all,-processing", "-Werror", "-d", classes.toString(), processorOption);
+        List<String> options = new ArrayList<>(
+                List.of("--release", "17", "-Xlint:all,-processing", "-Werror", "-d", classes.toString()));
+        options.addAll(List.of(processorOptions));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {

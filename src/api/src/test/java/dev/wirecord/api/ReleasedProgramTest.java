@@ -80,11 +80,11 @@ class ReleasedProgramTest {
         assertEquals(printed(NET), run(DEPOT, classes));
     }
 
-    private static String printed(Path program) throws IOException {
+    static String printed(Path program) throws IOException {
         return Files.readString(program.resolve("output.txt"));
     }
 
-    private static String run(String mainClass, Path classes) throws Exception {
+    static String run(String mainClass, Path classes) throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream standard = System.out;
         URL[] program = {classes.toUri().toURL()};

@@ -1,0 +1,227 @@
+package dev.wirecord.api;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.WirecordJson;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldHints;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.serde.WirecordSerde;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks the program, stored values and exported schemas of the first release with Java types. {@code
+ * released/README.md} describes them.
+ */
+class ReleasedTypesTest {
+
+    private static final String BILLING = "org.example.billing.Billing";
+    private static final Path TYPES = Compilation.RELEASED.resolve("types");
+    private static final Path SOURCES = TYPES.resolve("src/org/example/billing");
+    private static final Path CLASSES = TYPES.resolve("classes");
+    private static final Path LOCK = TYPES.resolve("wire.lock");
+
+    private static final List<StoredValue> VALUES = List.of(
+            new StoredValue("key", "InvoiceKey", 0),
+            new StoredValue("minimal", "Invoice", 0),
+            new StoredValue("minimal", "Invoice", 2),
+            new StoredValue("invoice", "Invoice", 0),
+            new StoredValue("invoice", "Invoice", 1),
+            new StoredValue("invoice", "Invoice", 2));
+
+    private static Path rebuiltLock;
+    private static Path rebuiltClasses;
+    private static Path importedClasses;
+
+    @BeforeAll
+    static void compile(@TempDir Path directory) throws IOException {
+        rebuiltLock = Files.copy(LOCK, directory.resolve("wire.lock"));
+        rebuiltClasses = Compilation.compile(SOURCES, directory.resolve("rebuilt"), "-Awirecord.lock=" + rebuiltLock);
+
+        Path importer = Files.createDirectory(directory.resolve("importer"));
+        Files.writeString(
+                importer.resolve("package-info.java"),
+                "@dev.wirecord.annotation.KafkaSchemas package org.example.imported;");
+        importedClasses = Compilation.compile(
+                importer,
+                directory.resolve("imported"),
+                "-Awirecord.schemas=" + TYPES.resolve("schemas").toAbsolutePath());
+    }
+
+    @Test
+    void programIsBinaryCompatible() throws Exception {
+        assertEquals(ReleasedProgramTest.printed(TYPES), ReleasedProgramTest.run(BILLING, CLASSES));
+    }
+
+    @Test
+    void programIsSourceCompatibleAndKeepsItsLock() throws Exception {
+        assertEquals(ReleasedProgramTest.printed(TYPES), ReleasedProgramTest.run(BILLING, rebuiltClasses));
+        assertEquals(Files.readString(LOCK), Files.readString(rebuiltLock));
+    }
+
+    @Test
+    void lockIsUpToDateInCheckMode(@TempDir Path project) throws Exception {
+        Path lock = Files.copy(LOCK, project.resolve("wire.lock"));
+
+        Path classes = Compilation.compile(SOURCES, project, "-Awirecord.lock=" + lock, "-Awirecord.lock.mode=check");
+
+        assertEquals(ReleasedProgramTest.printed(TYPES), ReleasedProgramTest.run(BILLING, classes));
+        assertEquals(Files.readString(LOCK), Files.readString(lock));
+    }
+
+    @Test
+    void releasedCodecsReadAndWriteStoredValues() throws Exception {
+        assertStoredValuesMatchExamples(CLASSES);
+    }
+
+    @Test
+    void rebuiltCodecsReadAndWriteStoredValues() throws Exception {
+        assertStoredValuesMatchExamples(rebuiltClasses);
+    }
+
+    @Test
+    void importedSchemasKeepEnumNames() throws Exception {
+        Map<Integer, String> statuses = Map.of(-2, "CANCELLED", 0, "OPEN", 1, "PAID", 5, "OVERDUE");
+        Map<Integer, String> currencies = Map.of(840, "USD", 978, "EUR");
+        StructSchema invoice = importedSchema("Invoice");
+
+        assertEquals(statuses, FieldHints.enumNames(field(invoice, "Status")));
+        assertEquals(statuses, FieldHints.enumNames(field(invoice, "PreviousStatus")));
+        assertEquals(statuses, FieldHints.enumNames(field(invoice, "History")));
+        assertEquals(statuses, FieldHints.enumNames(field(invoice, "Escalation")));
+        assertEquals(currencies, FieldHints.enumNames(field(invoice, "Currency")));
+        assertEquals(currencies, FieldHints.enumNames(field(struct(invoice, "Accounts"), "Key")));
+        assertEquals(Map.of(), FieldHints.enumNames(field(invoice, "Reminders")));
+    }
+
+    @Test
+    void importedSchemasKeepErrorCodes() throws Exception {
+        StructSchema response = importedSchema("ChargeResponse");
+
+        assertEquals(
+                List.of("Outcome", "Causes", "Warning"),
+                response.fields().stream()
+                        .filter(FieldHints::isKafkaError)
+                        .map(FieldSchema::name)
+                        .toList());
+        assertTrue(FieldHints.isKafkaError(field(importedSchema("Invoice"), "LastError")));
+    }
+
+    @Test
+    void importedSchemasKeepCasesAndMaps() throws Exception {
+        StructSchema invoice = importedSchema("Invoice");
+
+        assertEquals(
+                List.of("Card", "Cash", "Transfer"),
+                struct(invoice, "Payment").fields().stream()
+                        .filter(FieldHints::isCase)
+                        .map(FieldSchema::name)
+                        .toList());
+        assertTrue(FieldHints.needsValue(field(invoice, "Payment"), 0));
+        assertFalse(FieldHints.needsValue(field(invoice, "Refund"), 1));
+        assertTrue(FieldHints.isMapEntry(struct(invoice, "Credits")));
+        assertFalse(FieldHints.isMapEntry(struct(invoice, "Lines")));
+    }
+
+    @Test
+    void importedCodecsReadAndWriteStoredValues() throws Exception {
+        try (URLClassLoader loader = loader(importedClasses)) {
+            for (StoredValue stored : VALUES) {
+                MessageCodec<?> codec = importedCodec(loader, stored.message());
+                assertMatchesFiles(codec, codec.decodeWithVersion(stored.bytes()), stored);
+            }
+        }
+    }
+
+    private static void assertStoredValuesMatchExamples(Path classes) throws Exception {
+        try (URLClassLoader loader = loader(classes)) {
+            Map<?, ?> examples = (Map<?, ?>) loader.loadClass("org.example.billing.Examples")
+                    .getMethod("byFileName")
+                    .invoke(null);
+            assertEquals(VALUES.size(), examples.size());
+            for (StoredValue stored : VALUES) {
+                Object example = Objects.requireNonNull(examples.get(stored.fileName()), stored.fileName());
+                assertMatchesFiles(CodecRegistry.load(loader).codec(example.getClass()), example, stored);
+            }
+        }
+    }
+
+    private static <T> void assertMatchesFiles(MessageCodec<T> codec, Object expected, StoredValue stored)
+            throws IOException {
+        T value = codec.recordType().cast(expected);
+        String name = stored.fileName();
+        int version = stored.version();
+        try (WirecordSerde<T> serde = WirecordSerde.of(codec, version)) {
+            assertEquals(value, serde.deserializer().deserialize("invoices", stored.bytes()), name);
+            assertArrayEquals(stored.bytes(), serde.serializer().serialize("invoices", value), name);
+        }
+        assertEquals(value, codec.decodeWithVersion(stored.bytes()), name);
+
+        WirecordJson<T> json = WirecordJson.of(codec);
+        assertEquals(value, json.fromJson(stored.text(".json"), version), name);
+        assertEquals(value, json.fromJson(stored.text(".names.json"), version), name);
+        assertEquals(stored.text(".json"), json.toJson(value, version), name);
+        assertEquals(stored.text(".names.json"), json.withEnumNames().toJson(value, version), name);
+    }
+
+    private static StructSchema importedSchema(String message) throws Exception {
+        try (URLClassLoader loader = loader(importedClasses)) {
+            return importedCodec(loader, message).schema().body();
+        }
+    }
+
+    private static MessageCodec<?> importedCodec(ClassLoader loader, String message) throws ClassNotFoundException {
+        return CodecRegistry.load(loader).codec(loader.loadClass("org.example.imported." + message));
+    }
+
+    private static FieldSchema field(StructSchema parent, String name) {
+        return parent.field(name).orElseThrow();
+    }
+
+    /** Returns the struct of a field, or of its elements. */
+    private static StructSchema struct(StructSchema parent, String name) {
+        FieldType type = field(parent, name).type();
+        return (StructSchema) (type instanceof ArrayType array ? array.element() : type);
+    }
+
+    private static URLClassLoader loader(Path classes) throws IOException {
+        return new URLClassLoader(new URL[] {classes.toUri().toURL()}, ReleasedTypesTest.class.getClassLoader());
+    }
+
+    /** The files of one value in {@code released/types/values}. */
+    private record StoredValue(String name, String message, int version) {
+
+        String fileName() {
+            return name + "-v" + version;
+        }
+
+        byte[] bytes() throws IOException {
+            return Files.readAllBytes(file(".bin"));
+        }
+
+        String text(String extension) throws IOException {
+            return Files.readString(file(extension)).strip();
+        }
+
+        private Path file(String extension) {
+            return TYPES.resolve("values").resolve(fileName() + extension);
+        }
+    }
+}
