@@ -3,8 +3,8 @@
  * what explains them. It needs nothing but the JDK; a program that uses snappy, lz4 or zstd brings the library.
  */
 // Two of the libraries have no module-info, so their names come from their jars. javac warns that such names may
-// change.
-@SuppressWarnings("requires-automatic")
+// change. It also warns about the targets of a qualified export, which are built later.
+@SuppressWarnings({"requires-automatic", "module"})
 module dev.wirecord.runtime {
     exports dev.wirecord.codec;
     exports dev.wirecord.conversation;
@@ -13,6 +13,10 @@ module dev.wirecord.runtime {
     exports dev.wirecord.explain;
     exports dev.wirecord.frame;
     exports dev.wirecord.io;
+    exports dev.wirecord.logical to
+            dev.wirecord.json,
+            dev.wirecord.testing,
+            wirecord.processor;
     exports dev.wirecord.record;
     exports dev.wirecord.schema;
     exports dev.wirecord.type;

@@ -519,22 +519,24 @@ public final class OrderCodec extends MessageCodec<Order> {
                 FieldSchema.of("Card", card)
                         .nullable("0+")
                         .defaultText("null")
-                        .about("One case of Payment; exactly one is set.")
+                        .about("One case of Payment; exactly one is set. [wirecord: case]")
                         .tagged(0, "0+"),
                 FieldSchema.of("Cash", cash)
                         .nullable("0+")
                         .defaultText("null")
-                        .about("One case of Payment; exactly one is set.")
+                        .about("One case of Payment; exactly one is set. [wirecord: case]")
                         .tagged(1, "0+"));
         StructSchema order = StructSchema.of(
                 "Order",
                 FieldSchema.of("Id", ScalarType.UUID),
                 FieldSchema.of("Status", ScalarType.INT8)
-                        .about("Enum codes: 0 = NEW, 1 = PAID."),
+                        .about("[wirecord: enum fallback codes=0:NEW,1:PAID]"),
                 FieldSchema.of("PlacedAt", ScalarType.INT64)
-                        .about("Milliseconds since 1970-01-01T00:00Z."),
-                FieldSchema.of("Total", decimal),
-                FieldSchema.array("Quantities", quantitiesEntry),
+                        .about("[wirecord: epoch-millis]"),
+                FieldSchema.of("Total", decimal)
+                        .about("[wirecord: decimal]"),
+                FieldSchema.array("Quantities", quantitiesEntry)
+                        .about("[wirecord: map]"),
                 FieldSchema.of("Note", ScalarType.STRING)
                         .versions("1+")
                         .nullable("1+")
@@ -542,6 +544,7 @@ public final class OrderCodec extends MessageCodec<Order> {
                 FieldSchema.of("Payment", payment)
                         .nullable("0+")
                         .defaultText("null")
+                        .about("[wirecord: sealed codes=0:Card,1:Cash]")
                         .tagged(1, "0+"),
                 FieldSchema.of("Discount", ScalarType.INT32)
                         .about("Retired.")

@@ -63,13 +63,15 @@ class ArchitectureTest {
             Map.entry(
                     "entity",
                     Set.of("codec", "conversation", "error", "explain", "frame", "io", "plan", "rejection", "schema")),
-            Map.entry("explain", Set.of("codec", "error", "frame", "io", "record", "schema", "type", "walk")),
+            Map.entry(
+                    "explain", Set.of("codec", "error", "frame", "io", "logical", "record", "schema", "type", "walk")),
             Map.entry("frame", Set.of("codec", "error", "io", "schema", "type")),
             Map.entry("io", Set.of("error", "record", "type")),
+            Map.entry("logical", Set.of("schema")),
             Map.entry("plan", Set.of("codec", "error", "frame", "io", "schema")),
             Map.entry("record", Set.of("compression", "error", "io")),
-            Map.entry("rejection", Set.of("explain", "schema")),
-            Map.entry("schema", Set.of("error", "type")),
+            Map.entry("rejection", Set.of("explain", "logical", "schema")),
+            Map.entry("schema", Set.of("error", "logical", "type")),
             Map.entry("type", Set.of("error", "io")),
             Map.entry("walk", Set.of("error", "io", "schema")));
 

@@ -29,20 +29,20 @@ class ArchitectureTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "declaration, annotation schema processor.conversion processor.model processor.diagnostic",
-        "check,       annotation schema processor.declaration processor.conversion processor.model processor.diagnostic",
+        "declaration, annotation logical schema processor.conversion processor.model processor.diagnostic",
+        "check,       annotation logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "schemas,     annotation schema processor.declaration processor.model processor.diagnostic",
-        "conversion,  conversation schema",
+        "conversion,  conversation logical schema",
         "model,       schema processor.conversion",
-        "emit,        annotation schema codec processor.conversion processor.model",
-        "lock,        schema processor.declaration processor.conversion processor.model processor.diagnostic",
+        "emit,        annotation logical schema codec processor.conversion processor.model",
+        "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })
     void aStageKnowsThoseBeforeIt(String stage, String allowed) throws IOException {
         for (Path file : files(stage)) {
             for (String imported : imports(file)) {
                 if (imported.startsWith(OURS)) {
-                    String name = imported.substring(OURS.length(), imported.lastIndexOf('.'));
+                    String name = imported.substring(OURS.length()).replaceFirst("\\.[A-Z].*", "");
                     assertTrue((" " + allowed + " ").contains(" " + name + " "), file + " must not import " + imported);
                 }
             }

@@ -1,5 +1,6 @@
 package dev.wirecord.explain;
 
+import dev.wirecord.logical.About;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -38,21 +39,26 @@ public final class SchemaPrinter {
     // From which character on the text is a field's.
     private final NavigableMap<Integer, Optional<FieldSchema>> owners = new TreeMap<>();
     private final CommonStructs common;
+    private final boolean isForDisplay;
 
-    private SchemaPrinter(MessageSchema message) {
+    private SchemaPrinter(MessageSchema message, boolean isForDisplay) {
+        this.isForDisplay = isForDisplay;
         this.common = CommonStructs.of(message.body());
     }
 
     /** The schema as JSON, without a line feed behind it. */
     public static String print(MessageSchema message) {
-        SchemaPrinter printer = new SchemaPrinter(message);
+        SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ false);
         printer.message(message);
         return printer.out.toString();
     }
 
-    /** The lines of the schema as {@link #print} writes it, each with the field that it belongs to. */
+    /**
+     * The lines of the schema as {@link #print} writes it, each with the field that it belongs to. They are for display, so
+     * {@code about} has a sentence in place of the marker for a Java type.
+     */
     public static List<SchemaLine> lines(MessageSchema message) {
-        SchemaPrinter printer = new SchemaPrinter(message);
+        SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ true);
         printer.owns(null);
         printer.message(message);
         List<SchemaLine> lines = new ArrayList<>();
@@ -145,8 +151,9 @@ public final class SchemaPrinter {
 
     private void field(FieldSchema field, String indent) {
         out.append(String.join(", ", attributes(field)));
-        if (!field.about().isEmpty()) {
-            out.append(",\n").append(indent).append("  ").append(text("about", escaped(field.about())));
+        String about = isForDisplay ? About.describe(field) : field.about();
+        if (!about.isEmpty()) {
+            out.append(",\n").append(indent).append("  ").append(text("about", escaped(about)));
         }
         StructSchema struct = field.struct();
         if (struct != null && !common.contains(struct)) {

@@ -4,9 +4,11 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.frame.FrameBytes;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
-import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
@@ -64,7 +66,7 @@ public final class SmallestMessage {
     private static FieldValues struct(StructSchema struct, int version) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version) || FieldHints.needsValue(field, version)) {
+            if (field.isPositional(version) || ValidValues.isRequired(field, version)) {
                 fields.put(field.name(), value(field, field.type(), version));
             }
         }
@@ -81,6 +83,8 @@ public final class SmallestMessage {
         if (type == ScalarType.BYTES || type == ScalarType.RECORDS) {
             return ByteBuffer.wrap(type == ScalarType.BYTES ? new byte[0] : EmptyBatch.bytes());
         }
-        return FieldHints.isEnum(field) ? FieldHints.enumCode(field, 0) : DefaultValues.parse((ScalarType) type, null);
+        return LogicalType.is(field, Kind.ENUM)
+                ? ValidValues.constant(field, 0)
+                : DefaultValues.parse((ScalarType) type, null);
     }
 }

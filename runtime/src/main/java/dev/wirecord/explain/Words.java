@@ -1,5 +1,6 @@
 package dev.wirecord.explain;
 
+import dev.wirecord.logical.About;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 
@@ -15,7 +16,7 @@ interface Words {
 
         @Override
         public String note(FieldSchema field) {
-            return field.about();
+            return About.describe(field);
         }
 
         @Override

@@ -1,7 +1,9 @@
 package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.schema.FieldHints;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import java.util.ArrayList;
@@ -30,10 +32,10 @@ public final class RequiredValues {
         for (FieldSchema field : struct.fields()) {
             Object value = values.get(field.name());
             // A sealed value copied from the request already has its case.
-            boolean hasOtherCase = FieldHints.isCase(field) && !values.equals(DEFAULTS);
+            boolean hasOtherCase = LogicalType.is(field, Kind.UNION_CASE) && !values.equals(DEFAULTS);
             if (value != null) {
                 fields.put(field.name(), valid(field, value));
-            } else if (!hasOtherCase && FieldHints.needsValue(field, version)) {
+            } else if (!hasOtherCase && ValidValues.isRequired(field, version)) {
                 fields.put(field.name(), valid(field, field.struct() == null ? 0 : DEFAULTS));
             }
         }
@@ -43,21 +45,21 @@ public final class RequiredValues {
     private Object valid(FieldSchema field, Object value) {
         StructSchema struct = field.struct();
         if (struct != null) {
-            return value instanceof List<?> list ? elements(struct, list) : complete(struct, (FieldValues) value);
+            return value instanceof List<?> list ? elements(field, list) : complete(struct, (FieldValues) value);
         }
-        Map<Integer, String> names = FieldHints.enumNames(field);
-        if (names.isEmpty()) {
+        if (!LogicalType.is(field, Kind.ENUM)) {
             return value;
         }
         return value instanceof List<?> codes
                 ? codes.stream()
-                        .filter(code -> names.containsKey(((Number) code).intValue()))
+                        .filter(code -> ValidValues.isConstant(field, code))
                         .toList()
-                : FieldHints.enumCode(field, ((Number) value).intValue());
+                : ValidValues.constant(field, value);
     }
 
-    private List<FieldValues> elements(StructSchema struct, List<?> elements) {
-        boolean isMap = FieldHints.isMapEntry(struct);
+    private List<FieldValues> elements(FieldSchema field, List<?> elements) {
+        StructSchema struct = field.struct();
+        boolean isMap = LogicalType.is(field, Kind.MAP);
         Set<@Nullable Object> keys = new HashSet<>();
         List<FieldValues> completed = new ArrayList<>(elements.size());
         for (Object element : elements) {

@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param mapKey whether the field is part of the key of its struct
  * @param entityType what the value stands for
  * @param zeroCopy whether byte fields are slices of the input; no effect on the bytes
- * @param about the field's documentation, empty when there is none
+ * @param about the field's documentation, empty when there is none; for a Java type, it ends with a marker
  */
 public record FieldSchema(
         String name,

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
@@ -24,7 +25,7 @@ final class ConversionCheck implements MessageCheck {
                 if (field.tag().value() >= 0 || !versions.contains(around)) {
                     checkDefault(field, diagnostics);
                 }
-                if (field.type().conversion().meaning().kind() == Meaning.Kind.SEALED) {
+                if (field.type().conversion().logicalType().kind() == Kind.UNION) {
                     checkFlexible(field, versions.intersect(around), message, diagnostics);
                 }
             }
@@ -32,16 +33,18 @@ final class ConversionCheck implements MessageCheck {
     }
 
     private static void checkDefault(FieldDeclaration field, Diagnostics diagnostics) {
-        Meaning meaning = field.type().conversion().meaning();
+        LogicalType logicalType = field.type().conversion().logicalType();
         whyNoDefault(field)
                 .ifPresent(reason -> diagnostics.report(
                         (field.tag().written() ? field.tag() : field.versions()).anchor(),
                         TypeProblem.DEFAULT_MISSING,
                         field.component(),
                         reason,
-                        meaning.kind() == Meaning.Kind.ENUM
+                        logicalType.kind() == Kind.ENUM
                                 ? "Write `defaultValue = \""
-                                        + meaning.codes().get(meaning.codes().firstKey())
+                                        + logicalType
+                                                .codes()
+                                                .get(logicalType.codes().firstKey())
                                         + "\"` or, if the field was released, declare it as Optional<"
                                         + KafkaTypes.named(field) + "> with `absent = \"0\"`"
                                 : "Declare it as Optional<" + KafkaTypes.named(field)

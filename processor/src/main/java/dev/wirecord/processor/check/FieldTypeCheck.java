@@ -95,7 +95,7 @@ final class FieldTypeCheck implements MessageCheck {
 
     private static void checkUnsignedCodes(FieldDeclaration field, Diagnostics diagnostics) {
         if (field.wireType().value() == WireType.UINT16) {
-            field.type().conversion().meaning().codes().keySet().stream()
+            field.type().conversion().logicalType().codes().keySet().stream()
                     .filter(code -> code < 0 || code > 0xffff)
                     .findFirst()
                     .ifPresent(code -> diagnostics.report(

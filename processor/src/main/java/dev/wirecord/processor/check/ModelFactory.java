@@ -1,5 +1,6 @@
 package dev.wirecord.processor.check;
 
+import dev.wirecord.logical.About;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
@@ -131,6 +132,9 @@ public final class ModelFactory {
         if (field.tag().value() >= 0) {
             Located<String> tagged = field.tagged().value() == null ? field.versions() : field.tagged();
             schema.tagged(field.tag().value(), range(tagged, owner));
+        }
+        if (field.logicalType() != null) {
+            schema.about(About.write(schema.build(), field.logicalType()));
         }
         return schema.build();
     }

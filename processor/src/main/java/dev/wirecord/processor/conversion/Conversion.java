@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,8 @@ public interface Conversion {
     }
 
     /** Returns what the wire value means beyond its Kafka type. */
-    default Meaning meaning() {
-        return Meaning.NONE;
+    default LogicalType logicalType() {
+        return LogicalType.PLAIN;
     }
 
     /** Returns the program's classes that the emitted code names. */

@@ -3,6 +3,8 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import java.math.BigDecimal;
 
@@ -35,5 +37,10 @@ public record DecimalConversion(ClassName wireType) implements Conversion {
             throw new IllegalArgumentException("a BigDecimal is a struct, whose default is \"0\" or \"null\"");
         }
         return "";
+    }
+
+    @Override
+    public LogicalType logicalType() {
+        return LogicalType.of(Kind.DECIMAL);
     }
 }

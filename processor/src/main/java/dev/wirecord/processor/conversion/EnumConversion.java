@@ -3,6 +3,9 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +84,10 @@ public record EnumConversion(
     }
 
     @Override
-    public Meaning meaning() {
-        return new Meaning(Meaning.Kind.ENUM, codes, fallback != null, "");
+    public LogicalType logicalType() {
+        return LogicalType.of(Kind.ENUM)
+                .withCodes(codes)
+                .withUnknown(fallback == null ? Unknown.REJECTED : Unknown.REPLACED);
     }
 
     @Override

@@ -4,6 +4,8 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import java.util.stream.Stream;
 
@@ -50,7 +52,7 @@ public record ErrorConversion() implements Conversion {
     }
 
     @Override
-    public Meaning meaning() {
-        return Meaning.of(Meaning.Kind.ERROR_CODE);
+    public LogicalType logicalType() {
+        return LogicalType.of(Kind.ERROR_CODE);
     }
 }

@@ -2,6 +2,8 @@ package dev.wirecord.processor.conversion;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
@@ -43,5 +45,10 @@ public record FloatConversion() implements Conversion {
         }
         // No float equals the double 0.1, so the schema gets the value that 0.1f is written as.
         return Double.toString(rounded);
+    }
+
+    @Override
+    public LogicalType logicalType() {
+        return LogicalType.of(Kind.FLOAT32);
     }
 }

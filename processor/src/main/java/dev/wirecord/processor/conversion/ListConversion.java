@@ -4,6 +4,7 @@ import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
 import java.util.Collections;
 import java.util.List;
@@ -68,8 +69,8 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
     }
 
     @Override
-    public Meaning meaning() {
-        return element.meaning();
+    public LogicalType logicalType() {
+        return element.logicalType();
     }
 
     @Override

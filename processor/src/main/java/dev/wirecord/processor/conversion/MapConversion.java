@@ -3,6 +3,8 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Map;
@@ -66,5 +68,10 @@ public record MapConversion(TypeName javaType, ClassName entry, Conversion key, 
     @Override
     public List<ClassName> userClasses() {
         return key.userClasses();
+    }
+
+    @Override
+    public LogicalType logicalType() {
+        return LogicalType.of(Kind.MAP);
     }
 }

@@ -2,6 +2,7 @@ package dev.wirecord.processor.conversion;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 
 /** An optional string, bytes, array or struct as a nullable field. */
 public record NullableOptional(TypeName javaType, Conversion inner) implements OptionalConversion {
@@ -22,7 +23,7 @@ public record NullableOptional(TypeName javaType, Conversion inner) implements O
     }
 
     @Override
-    public Meaning meaning() {
-        return inner.meaning();
+    public LogicalType logicalType() {
+        return inner.logicalType();
     }
 }

@@ -2,6 +2,9 @@ package dev.wirecord.processor.conversion;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -105,10 +108,12 @@ public record SealedConversion(
     }
 
     @Override
-    public Meaning meaning() {
+    public LogicalType logicalType() {
         SortedMap<Integer, String> codes = new TreeMap<>();
         cases.forEach(each -> codes.put(codes.size(), each.type().simpleName()));
-        return new Meaning(Meaning.Kind.SEALED, codes, fallback != null, "");
+        return LogicalType.of(Kind.UNION)
+                .withCodes(codes)
+                .withUnknown(fallback == null ? Unknown.REJECTED : Unknown.PRESERVED);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.wirecord.processor.conversion;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 import java.util.Optional;
 
 /**
@@ -47,7 +48,7 @@ public record SentinelOptional(TypeName javaType, Object absent, String absentTe
     }
 
     @Override
-    public Meaning meaning() {
-        return inner.meaning().withAbsent(absentText);
+    public LogicalType logicalType() {
+        return inner.logicalType().withAbsent(absentText);
     }
 }

@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Set;
@@ -54,8 +55,8 @@ public record SetConversion(TypeName javaType, Conversion element) implements Co
     }
 
     @Override
-    public Meaning meaning() {
-        return element.meaning();
+    public LogicalType logicalType() {
+        return element.logicalType().asSet();
     }
 
     @Override

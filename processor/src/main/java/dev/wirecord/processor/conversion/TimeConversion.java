@@ -3,6 +3,8 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,16 +12,16 @@ import java.time.LocalDate;
 
 /** {@code Instant} and {@code Duration} as int64 milliseconds, and {@code LocalDate} as int32 days. */
 public enum TimeConversion implements Conversion {
-    INSTANT(Instant.class, "ofEpochMilli", Meaning.Kind.EPOCH_MILLIS, "2030-01-31T12:00:00Z"),
-    DURATION(Duration.class, "ofMillis", Meaning.Kind.MILLIS, "PT30S"),
-    DATE(LocalDate.class, "ofEpochDay", Meaning.Kind.EPOCH_DAYS, "2030-01-31");
+    INSTANT(Instant.class, "ofEpochMilli", Kind.EPOCH_MILLIS, "2030-01-31T12:00:00Z"),
+    DURATION(Duration.class, "ofMillis", Kind.DURATION_MILLIS, "PT30S"),
+    DATE(LocalDate.class, "ofEpochDay", Kind.EPOCH_DAYS, "2030-01-31");
 
     private final Class<?> type;
     private final String factory;
-    private final Meaning.Kind unit;
+    private final Kind unit;
     private final String example;
 
-    TimeConversion(Class<?> type, String factory, Meaning.Kind unit, String example) {
+    TimeConversion(Class<?> type, String factory, Kind unit, String example) {
         this.type = type;
         this.factory = factory;
         this.unit = unit;
@@ -78,7 +80,7 @@ public enum TimeConversion implements Conversion {
     }
 
     @Override
-    public Meaning meaning() {
-        return Meaning.of(unit);
+    public LogicalType logicalType() {
+        return LogicalType.of(unit);
     }
 }

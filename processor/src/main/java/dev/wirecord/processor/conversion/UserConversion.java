@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Objects;
@@ -72,8 +73,8 @@ public sealed interface UserConversion extends Conversion permits WrapperConvers
     }
 
     @Override
-    default Meaning meaning() {
-        return inner().meaning();
+    default LogicalType logicalType() {
+        return inner().logicalType();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
+import java.util.Objects;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.RecordComponentElement;
 
@@ -52,7 +53,10 @@ final class ComponentReader {
                 annotation.flag("mapKey"),
                 use.wireType(),
                 use.entityType(),
-                type.conversion().meaning().appendTo(about));
+                about,
+                context.isImported(Objects.requireNonNull(component.getEnclosingElement()))
+                        ? null
+                        : type.conversion().logicalType());
     }
 
     /** Returns the field's versions. As in Kafka's schemas, a field with {@code tagged} alone exists in just those. */

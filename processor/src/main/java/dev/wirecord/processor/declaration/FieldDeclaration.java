@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.WireType;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.EntityType;
@@ -24,6 +25,7 @@ import dev.wirecord.schema.EntityType;
  * @param wireType the type that the Java type does not say
  * @param entityType what the value stands for
  * @param about the component's documentation
+ * @param logicalType what the values mean; null if the field is from a schema file, whose {@code about} has the type
  */
 public record FieldDeclaration(
         String component,
@@ -41,4 +43,5 @@ public record FieldDeclaration(
         Located<Boolean> mapKey,
         Located<WireType> wireType,
         Located<EntityType> entityType,
-        String about) {}
+        String about,
+        LogicalType logicalType) {}

@@ -65,7 +65,7 @@ public record JavaType(
 
     /** Returns the wire type as a type of its own, for a field of a synthetic struct. */
     JavaType wireSide() {
-        return convertedBy(new Plain(conversion.wireType(), conversion.meaning()));
+        return convertedBy(new Plain(conversion.wireType(), conversion.logicalType()));
     }
 
     /** Returns the result for a type that contains this unsupported one. */

@@ -1,7 +1,8 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.conversion.NullableOptional;
 import dev.wirecord.processor.conversion.SentinelOptional;
 import dev.wirecord.processor.conversion.StructOptional;
@@ -47,19 +48,18 @@ final class OptionalReader {
     private JavaType sentinel(TypeName name, JavaType value) {
         use.markAbsentUsed();
         Located<String> written = use.absent();
-        Meaning meaning = value.conversion().meaning();
+        LogicalType logicalType = value.conversion().logicalType();
         try {
             if (written.value().isEmpty()) {
                 throw new IllegalArgumentException("it is empty");
             }
-            boolean isCode = meaning.kind() == Meaning.Kind.ENUM
-                    || (meaning.kind() == Meaning.Kind.ERROR_CODE
-                            && written.value().matches("-?[0-9]+"));
+            boolean isCode = logicalType.kind() == Kind.ENUM
+                    || (logicalType.kind() == Kind.ERROR_CODE && written.value().matches("-?[0-9]+"));
             String text = isCode ? written.value() : value.conversion().wireText(written.value());
             Object absent = DefaultValues.parse(scalar(value), text);
-            if (absent instanceof Number code && meaning.codes().containsKey(code.intValue())) {
+            if (absent instanceof Number code && logicalType.codes().containsKey(code.intValue())) {
                 throw new IllegalArgumentException(
-                        "it is the code of " + meaning.codes().get(code.intValue()));
+                        "it is the code of " + logicalType.codes().get(code.intValue()));
             }
             return value.convertedBy(new SentinelOptional(
                     name, absent, absent instanceof UUID ? text : absent.toString(), value.conversion()));

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.ProblemType;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.annotation.processing.Generated;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -40,6 +42,20 @@ final class ReadContext {
         AnnotationReader reader = AnnotationReader.of(element, annotation);
         unresolved |= reader.isUnresolved();
         return reader;
+    }
+
+    /** Returns whether the element was generated from a schema file, so that its Javadoc is the schema's own text. */
+    boolean isImported(Element element) {
+        if (elements.getPackageOf(element).getAnnotation(KafkaSchemas.class) == null) {
+            return false;
+        }
+        for (Element each = element; each != null; each = each.getEnclosingElement()) {
+            if (each.getAnnotation(Generated.class) != null) {
+                return true;
+            }
+        }
+        // Generated records lack the annotation in a module that does not read java.compiler.
+        return elements.getTypeElement(elements.getModuleOf(element), Generated.class.getName()) == null;
     }
 
     /** Notes a type that does not exist yet, and returns whether {@code type} is one. */

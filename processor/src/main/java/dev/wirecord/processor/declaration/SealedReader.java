@@ -50,7 +50,7 @@ final class SealedReader {
         }
         context.requireAccessible(type, use.anchor());
         table.fallback().ifPresent(record -> context.requireAccessible(record, use.anchor()));
-        // The runtime recognizes the cases by this text.
+
         String about = "One case of " + name.simpleName() + "; exactly one is set.";
         Set<String> taken = new HashSet<>(Set.of(SealedConversion.UNKNOWN));
         List<FieldDeclaration> fields = new ArrayList<>();

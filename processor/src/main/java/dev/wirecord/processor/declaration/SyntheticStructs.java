@@ -3,6 +3,8 @@ package dev.wirecord.processor.declaration;
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.conversion.DecimalConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
@@ -150,14 +152,15 @@ final class SyntheticStructs {
                 implied(isKey, use),
                 use.wireType(),
                 use.entityType(),
-                type.conversion().meaning().appendTo(about));
+                about,
+                tag < 0 ? type.conversion().logicalType() : LogicalType.of(Kind.UNION_CASE));
     }
 
     FieldDeclaration key(JavaType type, TypeUse use) {
         return field("key", type, use, -1, true, "");
     }
 
-    /** Declares a nullable field that is tagged in all flexible versions. */
+    /** Declares a case of a union: a nullable field that is tagged in all flexible versions. */
     FieldDeclaration tagged(String component, JavaType type, TypeUse use, int tag, String about) {
         return field(component, type, use, tag, false, about);
     }

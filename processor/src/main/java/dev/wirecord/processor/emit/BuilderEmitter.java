@@ -7,6 +7,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.logical.About;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
@@ -139,7 +140,7 @@ public final class BuilderEmitter {
     private MethodSpec setter(String component) {
         String about = component.equals(struct.taggedFields())
                 ? "Tagged fields that the record does not know."
-                : struct.field(component).schema().about();
+                : About.describe(struct.field(component).schema());
         String variable = variable(component);
         MethodSpec.Builder setter = MethodSpec.methodBuilder(component)
                 .addModifiers(Modifier.PUBLIC)

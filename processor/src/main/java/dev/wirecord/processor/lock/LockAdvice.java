@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.Versions;
 
 /**
@@ -21,7 +21,7 @@ record LockAdvice(Versions locked, Versions declared) {
                     : "the versions in which it is not tagged still need it";
         }
         if (!hasDefault(field)) {
-            return field.meaning().kind() == Meaning.Kind.ENUM
+            return field.meaning().kind() == Kind.ENUM
                     ? "to retire it, make it an Optional with `absent = \"0\"` and " + end(field) + raise()
                     : "it has no default, so every version needs it";
         }
@@ -93,10 +93,9 @@ record LockAdvice(Versions locked, Versions declared) {
                 || !meaning.absent().isEmpty()) {
             return true;
         }
-        return meaning.kind() == Meaning.Kind.ENUM
+        return meaning.kind() == Kind.ENUM
                 ? meaning.codes().containsKey(0)
-                : meaning.kind() != Meaning.Kind.SEALED
-                        && field.fields().stream().allMatch(LockAdvice::hasDefault);
+                : meaning.kind() != Kind.UNION && field.fields().stream().allMatch(LockAdvice::hasDefault);
     }
 
     private boolean hasEnded(LockedField field, Versions around) {

@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
@@ -110,7 +110,7 @@ final class LockText {
         Versions nullable = parts.group(7) == null ? Versions.NONE : range(parts.group(7));
         Versions flexible = parts.group(8) == null ? null : range(parts.group(8));
         int tag = hasTag ? number(parts.group(5)) : FieldSchema.NO_TAG;
-        Meaning.Kind kind = parts.group("kind") == null ? Meaning.Kind.PLAIN : kind(parts.group("kind"));
+        Kind kind = parts.group("kind") == null ? Kind.PLAIN : kind(parts.group("kind"));
         Versions fallback = parts.group("fallback") == null ? Versions.NONE : range(parts.group("fallback"));
         String absent = parts.group("absent") == null ? "" : parts.group("absent");
         next++;
@@ -127,22 +127,21 @@ final class LockText {
                 fields(indent + 2));
     }
 
-    private Meaning.Kind kind(String keyword) throws LockFault {
-        return Arrays.stream(Meaning.Kind.values())
-                .filter(kind -> kind != Meaning.Kind.PLAIN
-                        && LockedMeaning.keyword(kind).equals(keyword))
+    private Kind kind(String keyword) throws LockFault {
+        return Arrays.stream(Kind.values())
+                .filter(kind -> LockedMeaning.isRecorded(kind) && kind.keyword().equals(keyword))
                 .findFirst()
                 .orElseThrow(this::unreadable);
     }
 
-    private SortedMap<Integer, String> codes(Meaning.Kind kind, int indent) throws LockFault {
+    private SortedMap<Integer, String> codes(Kind kind, int indent) throws LockFault {
         SortedMap<Integer, String> codes = new TreeMap<>();
         for (; next < lines.size(); next++) {
             Matcher parts = CODE.matcher(lines.get(next));
             if (!parts.matches()) {
                 break;
             }
-            if (parts.group(1).length() != indent || (kind != Meaning.Kind.ENUM && kind != Meaning.Kind.SEALED)) {
+            if (parts.group(1).length() != indent || (kind != Kind.ENUM && kind != Kind.UNION)) {
                 throw unreadable();
             }
             if (codes.put(number(parts.group(2)), parts.group(3)) != null) {
@@ -204,7 +203,7 @@ final class LockText {
         line.append(field.nullable().isNone() ? "" : " nullable " + field.nullable());
         line.append(field.flexible() == null ? "" : " flexible " + field.flexible());
         LockedMeaning meaning = field.meaning();
-        line.append(meaning.kind() == Meaning.Kind.PLAIN ? "" : " as " + LockedMeaning.keyword(meaning.kind()));
+        line.append(meaning.kind() == Kind.PLAIN ? "" : " as " + meaning.kind().keyword());
         line.append(meaning.fallback().isNone() ? "" : " fallback " + meaning.fallback());
         line.append(meaning.absent().isEmpty() ? "" : " absent " + meaning.absent());
         line.append(field.defaultText().isEmpty() ? "" : " default " + field.defaultText());

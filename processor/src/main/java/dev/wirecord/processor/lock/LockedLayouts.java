@@ -1,6 +1,8 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -66,9 +68,9 @@ final class LockedLayouts {
     }
 
     private static LockedMeaning meaning(FieldModel field, StructModel owner) {
-        Meaning meaning = field.conversion().meaning();
+        LogicalType meaning = field.conversion().logicalType();
         SortedMap<Integer, String> codes = new TreeMap<>(meaning.codes());
-        if (meaning.kind() == Meaning.Kind.SEALED) {
+        if (meaning.kind() == Kind.UNION) {
             // Cases with the same simple name could otherwise swap their codes unnoticed.
             codes.replaceAll((code, name) -> Collections.frequency(
                                     meaning.codes().values(), name)
@@ -79,9 +81,9 @@ final class LockedLayouts {
         // A Map rejects two unknown codes as a duplicate key, so its fallback does not count.
         boolean isMapKey = owner.synthetic() && field.schema().mapKey();
         return new LockedMeaning(
-                meaning.kind(),
+                LockedMeaning.isRecorded(meaning.kind()) ? meaning.kind() : Kind.PLAIN,
                 codes,
-                meaning.hasFallback() && !isMapKey ? Versions.ALL : Versions.NONE,
+                meaning.unknown() != Unknown.REJECTED && !isMapKey ? Versions.ALL : Versions.NONE,
                 meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
     }
 

@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.Versions;
 import java.util.SortedMap;
 
@@ -12,18 +12,13 @@ import java.util.SortedMap;
  * @param fallback the versions in which all released readers accept unknown codes
  * @param absent the value that stands for an empty optional; empty if there is none
  */
-record LockedMeaning(Meaning.Kind kind, SortedMap<Integer, String> codes, Versions fallback, String absent) {
+record LockedMeaning(Kind kind, SortedMap<Integer, String> codes, Versions fallback, String absent) {
 
-    /** Returns the name of a kind in the lock file. */
-    static String keyword(Meaning.Kind kind) {
+    /** Returns whether the lock records a kind. The others follow from the layout, or share their values with it. */
+    static boolean isRecorded(Kind kind) {
         return switch (kind) {
-            case PLAIN -> "plain";
-            case ENUM -> "enum";
-            case SEALED -> "sealed";
-            case ERROR_CODE -> "error-code";
-            case EPOCH_MILLIS -> "epoch-millis";
-            case MILLIS -> "duration-millis";
-            case EPOCH_DAYS -> "epoch-days";
+            case PLAIN, FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
+            case ENUM, UNION, ERROR_CODE, EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS -> true;
         };
     }
 
@@ -33,11 +28,11 @@ record LockedMeaning(Meaning.Kind kind, SortedMap<Integer, String> codes, Versio
 
     /** Returns what to lock after an accepted edit of a field that is locked up to version {@code highest}. */
     LockedMeaning updatedTo(LockedMeaning now, int highest) {
-        if (now.kind == Meaning.Kind.PLAIN) {
+        if (now.kind == Kind.PLAIN) {
             // Released data keeps its meaning while a program forwards the plain value.
             return new LockedMeaning(kind, codes, fallback, now.absent.isEmpty() ? absent : now.absent);
         }
-        if (kind == Meaning.Kind.PLAIN || now.fallback.isNone()) {
+        if (kind == Kind.PLAIN || now.fallback.isNone()) {
             return now;
         }
         // A fallback that is added later does not help the readers that were released without it.

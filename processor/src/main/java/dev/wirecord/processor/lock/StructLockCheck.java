@@ -1,6 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.conversion.Meaning;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -111,7 +111,7 @@ final class StructLockCheck {
         compareAttributes(site);
         StructDeclaration struct = site.pair().declaration().struct();
         return whole.with(
-                site.retired() && locked.meaning().kind() != Meaning.Kind.PLAIN
+                site.retired() && locked.meaning().kind() != Kind.PLAIN
                         ? locked.meaning()
                         : locked.meaning()
                                 .updatedTo(whole.meaning(), site.versions().highest()),
@@ -122,12 +122,12 @@ final class StructLockCheck {
     private boolean compareMeaning(FieldSite site) {
         LockedMeaning locked = site.pair().locked().meaning();
         LockedMeaning now = site.pair().now().meaning();
-        if (locked.kind() != now.kind() && locked.kind() != Meaning.Kind.PLAIN && now.kind() != Meaning.Kind.PLAIN) {
-            String before = LockedMeaning.keyword(locked.kind());
-            report(site, "meaning", before, LockedMeaning.keyword(now.kind()), site.anchor(), advice.replace(site));
+        if (locked.kind() != now.kind() && locked.kind() != Kind.PLAIN && now.kind() != Kind.PLAIN) {
+            String before = locked.kind().keyword();
+            report(site, "meaning", before, now.kind().keyword(), site.anchor(), advice.replace(site));
             return false;
         }
-        boolean isPlain = now.kind() == Meaning.Kind.PLAIN && now.absent().isEmpty();
+        boolean isPlain = now.kind() == Kind.PLAIN && now.absent().isEmpty();
         if (!isPlain && !locked.absent().isEmpty() && !locked.absent().equals(now.absent())) {
             String absent = now.absent().isEmpty() ? "none" : now.absent();
             report(site, "absent value", locked.absent(), absent, site.anchor(), advice.replace(site));

@@ -72,7 +72,8 @@ final class FieldReader {
                 field.flag("mapKey"),
                 new Located<>(JavaTypes.wireType(scalar), type.anchor(), true),
                 entityType(field),
-                about(field));
+                about(field),
+                null);
     }
 
     private static String about(SchemaObject field) {
@@ -99,7 +100,8 @@ final class FieldReader {
                 owner.located(false),
                 owner.located(WireType.INFERRED),
                 owner.located(EntityType.UNKNOWN),
-                "Tagged fields that this record does not know.");
+                "Tagged fields that this record does not know.",
+                null);
     }
 
     private void requireType(SchemaObject field, Located<String> type) {

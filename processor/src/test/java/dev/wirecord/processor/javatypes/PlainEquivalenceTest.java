@@ -10,14 +10,18 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
 import dev.wirecord.processor.fixture.Folders;
 import dev.wirecord.processor.fixture.RandomValues;
 import dev.wirecord.processor.fixture.Values;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.StructSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -74,6 +78,25 @@ class PlainEquivalenceTest {
             }
             assertNotEquals(0, encoded, "messages encoded in version " + version);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void importingKeepsTheLogicalTypes(TypeCase type) {
+        assertEquals(
+                logicalTypes(typed.codec(type.name()).schema().body()),
+                logicalTypes(imported.codec(type.name()).schema().body()));
+    }
+
+    private static List<LogicalType> logicalTypes(StructSchema struct) {
+        List<LogicalType> types = new ArrayList<>();
+        for (FieldSchema field : struct.fields()) {
+            types.add(LogicalType.of(field));
+            if (field.struct() != null) {
+                types.addAll(logicalTypes(field.struct()));
+            }
+        }
+        return types;
     }
 
     /** Compares the codecs on one random message, and returns whether they accepted it. */

@@ -56,7 +56,10 @@ final class PublicTypes {
         try (InputStream descriptor = Files.newInputStream(root.resolve("module-info.class"))) {
             module = ModuleDescriptor.read(descriptor);
         }
-        List<String> exported = module.exports().stream().map(Exports::source).toList();
+        List<String> exported = module.exports().stream()
+                .filter(each -> !each.isQualified())
+                .map(Exports::source)
+                .toList();
         try (Stream<Path> files = Files.walk(root)) {
             return files.map(file -> root.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))

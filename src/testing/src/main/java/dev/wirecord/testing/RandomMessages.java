@@ -2,9 +2,11 @@ package dev.wirecord.testing;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
-import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
@@ -61,8 +63,9 @@ final class RandomMessages {
     private FieldValues struct(StructSchema struct) {
         Map<String, Object> values = new LinkedHashMap<>();
         SortedMap<Integer, ByteBuffer> unknownTags = new TreeMap<>();
-        List<FieldSchema> cases =
-                struct.fields().stream().filter(FieldHints::isCase).toList();
+        List<FieldSchema> cases = struct.fields().stream()
+                .filter(field -> LogicalType.is(field, Kind.UNION_CASE))
+                .toList();
         if (!cases.isEmpty()) {
             FieldSchema chosen = chance.of(cases);
             return new FieldValues(Map.of(chosen.name(), value(chosen, chosen.type())), unknownTags);
@@ -81,7 +84,7 @@ final class RandomMessages {
     }
 
     private boolean keepsDefault(FieldSchema field) {
-        return edgeCases && chance.permille(150) && !FieldHints.needsValue(field, version);
+        return edgeCases && chance.permille(150) && !ValidValues.isRequired(field, version);
     }
 
     private Object value(FieldSchema field, FieldType type) {
@@ -92,11 +95,11 @@ final class RandomMessages {
         if (type instanceof ArrayType array) {
             return array(field, array.element());
         }
-        if (FieldHints.isEnum(field)) {
-            return FieldHints.enumCode(
-                    field, chance.of(List.copyOf(FieldHints.enumNames(field).keySet())));
+        Kind kind = LogicalType.of(field).kind();
+        if (kind == Kind.ENUM) {
+            return ValidValues.constant(field, chance.of(List.copyOf(ValidValues.constants(field))));
         }
-        if (FieldHints.isKafkaError(field)) {
+        if (kind == Kind.ERROR_CODE) {
             return chance.of(ERRORS).code();
         }
         if (type == ScalarType.STRING && edgeCases && chance.permille(200)) {
@@ -108,9 +111,9 @@ final class RandomMessages {
     }
 
     private List<Object> array(FieldSchema field, FieldType element) {
-        // The schema does not tell a set from a list, so duplicates are rare.
+        // Duplicates are rare, because the schemas of older codecs do not mark sets.
         boolean allowsDuplicates = edgeCases && chance.permille(100);
-        boolean isMap = element instanceof StructSchema struct && FieldHints.isMapEntry(struct);
+        boolean isMap = LogicalType.is(field, Kind.MAP);
         Set<Object> keys = new HashSet<>();
         List<Object> elements = new ArrayList<>();
         for (int left = arraySize(); left > 0; left--) {

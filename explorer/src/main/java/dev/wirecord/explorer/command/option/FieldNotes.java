@@ -4,6 +4,7 @@ import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explorer.command.terminal.Terminal;
 import dev.wirecord.explorer.command.terminal.TextTable;
 import dev.wirecord.explorer.facts.Enumerations;
+import dev.wirecord.logical.About;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
@@ -55,6 +56,6 @@ final class FieldNotes {
                 .filter(numbers -> !numbers.fields().isEmpty() && !FieldHints.isEnum(field))
                 .map(numbers -> numbers.names().values().stream().collect(Collectors.joining(", ", " By name: ", ".")))
                 .orElse("");
-        return (field.about() + names).strip();
+        return (About.describe(field) + names).strip();
     }
 }

@@ -10,10 +10,12 @@ import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.explorer.facts.Enumeration;
 import dev.wirecord.explorer.facts.Enumerations;
 import dev.wirecord.frame.FrameBytes;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
-import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
@@ -81,7 +83,7 @@ final class ExampleMessage {
         KafkaError error = errors == null ? KafkaError.NONE : errors.of(struct, element);
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version) || isTagSent(struct, field) || FieldHints.needsValue(field, version)) {
+            if (field.isPositional(version) || isTagSent(struct, field) || ValidValues.isRequired(field, version)) {
                 Object value = value(struct, field, element, error);
                 if (value != null || field.isNullable(version)) {
                     fields.put(field.name(), value);
@@ -94,7 +96,7 @@ final class ExampleMessage {
     /** Requests of clients have no tagged fields as a rule, and in responses they are at the top. */
     private boolean isTagSent(StructSchema struct, FieldSchema field) {
         return field.isTagged(version)
-                && !FieldHints.isCase(field)
+                && !LogicalType.is(field, Kind.UNION_CASE)
                 && message.type() != MessageType.REQUEST
                 && (message.type() != MessageType.RESPONSE || struct.equals(message.body()));
     }
@@ -107,13 +109,14 @@ final class ExampleMessage {
         if (errors != null && ExampleErrors.isMessage(field)) {
             return error == KafkaError.NONE ? null : error.meaning();
         }
-        if (FieldHints.isEnum(field) || FieldHints.isKafkaError(field)) {
-            Object code = FieldHints.isEnum(field) ? FieldHints.enumCode(field, element) : error.code();
+        Kind kind = LogicalType.of(field).kind();
+        if (kind == Kind.ENUM || kind == Kind.ERROR_CODE) {
+            Object code = kind == Kind.ENUM ? ValidValues.constant(field, element) : error.code();
             return field.type() instanceof ArrayType ? List.of(code) : code;
         }
         if (error != KafkaError.NONE
                 && requireNonNull(errors).isData(field)
-                && !FieldHints.needsValue(field, version)) {
+                && !ValidValues.isRequired(field, version)) {
             return nothing(field.type());
         }
         if (field.type() instanceof StructSchema nested) {
@@ -140,7 +143,7 @@ final class ExampleMessage {
     private List<Object> array(StructSchema struct, FieldSchema field, FieldType type) {
         List<Object> elements = new ArrayList<>();
         if (type instanceof StructSchema nested) {
-            int count = ExampleValues.isEmpty(field) ? 0 : count(nested);
+            int count = ExampleValues.isEmpty(field) ? 0 : count(field, nested);
             for (int i = 0; i < count; i++) {
                 elements.add(struct(nested, i));
             }
@@ -153,9 +156,10 @@ final class ExampleMessage {
     }
 
     /** How many elements an array has: as many as there are values for what tells them apart, the first field. */
-    private int count(StructSchema element) {
-        if (FieldHints.isMapEntry(element)) {
-            // A second example key might repeat the first.
+    private int count(FieldSchema array, StructSchema element) {
+        LogicalType type = LogicalType.of(array);
+        if (type.kind() == Kind.MAP || type.isSet()) {
+            // A second example might repeat the first.
             return 1;
         }
         return element.fields().stream()

@@ -1,0 +1,93 @@
+package dev.wirecord.logical;
+
+import dev.wirecord.schema.FieldSchema;
+import java.util.Collections;
+import java.util.SortedMap;
+
+/**
+ * The meaning of a field's values. For an array other than a map, it describes the elements.
+ *
+ * @param codes the names of an enum's constants or a union's cases, by code
+ * @param unknown how readers treat a value that is not listed
+ * @param absent the value that stands for an empty optional, in the syntax of defaults; empty if there is none
+ * @param isSet whether the field is an array of distinct elements whose order has no meaning
+ */
+public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown unknown, String absent, boolean isSet) {
+
+    /** The type of a value that means no more than its Kafka type. */
+    public static final LogicalType PLAIN = of(Kind.PLAIN);
+
+    /** The kinds of value. */
+    public enum Kind {
+        PLAIN("plain"),
+        ENUM("enum"),
+        ERROR_CODE("error-code"),
+        /** A float64 that holds a 32-bit number. */
+        FLOAT32("float32"),
+        EPOCH_MILLIS("epoch-millis"),
+        DURATION_MILLIS("duration-millis"),
+        EPOCH_DAYS("epoch-days"),
+        /** The struct {@code {Scale, Unscaled}}. */
+        DECIMAL("decimal"),
+        /** The nullable struct {@code {Value}}. */
+        OPTIONAL("optional"),
+        /** An array of the struct {@code {Key, Value}}, with distinct keys. */
+        MAP("map"),
+        /** A struct of which exactly one field is set. */
+        UNION("sealed"),
+        /** A field of a union. */
+        UNION_CASE("case");
+
+        private final String keyword;
+
+        Kind(String keyword) {
+            this.keyword = keyword;
+        }
+
+        /** Returns the name in schemas and wire locks. It must never change. */
+        public String keyword() {
+            return keyword;
+        }
+    }
+
+    /** What a reader does with an enum value or a union case that it does not know. */
+    public enum Unknown {
+        REJECTED,
+        /** Replaced with a fallback constant, so different unknown values become equal. */
+        REPLACED,
+        /** Kept, and written back unchanged. */
+        PRESERVED
+    }
+
+    /** Returns a type without codes. */
+    public static LogicalType of(Kind kind) {
+        return new LogicalType(kind, Collections.emptySortedMap(), Unknown.REJECTED, "", false);
+    }
+
+    /** Returns the type of a field. A type that does not fit the field's Kafka type is ignored. */
+    public static LogicalType of(FieldSchema field) {
+        return About.typeOf(field);
+    }
+
+    public LogicalType withCodes(SortedMap<Integer, String> newCodes) {
+        return new LogicalType(kind, Collections.unmodifiableSortedMap(newCodes), unknown, absent, isSet);
+    }
+
+    public LogicalType withUnknown(Unknown newUnknown) {
+        return new LogicalType(kind, codes, newUnknown, absent, isSet);
+    }
+
+    public LogicalType withAbsent(String text) {
+        return new LogicalType(kind, codes, unknown, text, isSet);
+    }
+
+    /** Returns the type of a set of these values. */
+    public LogicalType asSet() {
+        return new LogicalType(kind, codes, unknown, absent, true);
+    }
+
+    /** Returns whether the field has this kind of type. */
+    public static boolean is(FieldSchema field, Kind kind) {
+        return of(field).kind == kind;
+    }
+}

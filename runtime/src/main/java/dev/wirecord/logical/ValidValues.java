@@ -1,0 +1,63 @@
+package dev.wirecord.logical;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.schema.DefaultValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import java.util.Collection;
+
+/** Helps tools that build messages from a schema to choose wire values that the codec accepts. */
+public final class ValidValues {
+
+    private ValidValues() {}
+
+    /** Returns the wire values of an enum's constants, with codes as {@code Integer}; empty for other types. */
+    public static Collection<?> constants(FieldSchema field) {
+        LogicalType type = LogicalType.of(field);
+        return (type.kind() == Kind.ENUM ? type : LogicalType.PLAIN).codes().keySet();
+    }
+
+    /** Returns a value of an enum field: the preferred one if listed, else the explicit default, else the first. */
+    public static Object constant(FieldSchema field, Object preferred) {
+        Collection<?> constants = constants(field);
+        boolean isListed = isConstant(field, preferred);
+        if (!isListed && hasScalarDefault(field)) {
+            return field.scalarDefault();
+        }
+        Object chosen = isListed ? preferred : constants.iterator().next();
+        return DefaultValues.parse((ScalarType) Layouts.valueType(field), chosen.toString());
+    }
+
+    /** Returns whether a wire value is one of the field's enum constants. */
+    public static boolean isConstant(FieldSchema field, Object value) {
+        return value instanceof Number code && constants(field).contains(code.intValue());
+    }
+
+    /**
+     * Returns whether a codec rejects a struct of defaults unless this field is set. That holds for an enum without a
+     * default, case 0 of a union, and a struct that contains either and does not default to null.
+     */
+    public static boolean isRequired(FieldSchema field, int version) {
+        if (!field.isPresent(version)) {
+            return false;
+        }
+        Kind kind = LogicalType.of(field).kind();
+        if (kind == Kind.UNION_CASE) {
+            return field.tag() == 0;
+        }
+        if (field.type() instanceof StructSchema struct) {
+            return !(field.isNullByDefault() && field.isNullable(version))
+                    && struct.fields().stream().anyMatch(part -> isRequired(part, version));
+        }
+        return field.type() instanceof ScalarType
+                && kind == Kind.ENUM
+                && !hasScalarDefault(field)
+                && !isConstant(field, 0);
+    }
+
+    private static boolean hasScalarDefault(FieldSchema field) {
+        String text = field.defaultText();
+        return field.type() instanceof ScalarType && text != null && !text.isEmpty();
+    }
+}
