@@ -259,7 +259,9 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
             } catch (RuntimeException e) {
                 throw InvalidValueException.refusedDefault(QuotaSettings.Window.class, e);
             }
-            DEFAULT_WINDOW[0] = known;
+            if (isDefaultWindow(known)) {
+                DEFAULT_WINDOW[0] = known;
+            }
         }
         return known;
     }

@@ -178,7 +178,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
             } catch (RuntimeException e) {
                 throw InvalidValueException.refusedDefault(DescribeQuotaResponse.Quota.class, e);
             }
-            DEFAULT_QUOTA[0] = known;
+            if (isDefaultQuota(known)) {
+                DEFAULT_QUOTA[0] = known;
+            }
         }
         return known;
     }

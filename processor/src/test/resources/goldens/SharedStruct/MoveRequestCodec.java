@@ -216,7 +216,9 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
             } catch (RuntimeException e) {
                 throw InvalidValueException.refusedDefault(Broker.class, e);
             }
-            DEFAULT_BROKER_PLACE[0] = known;
+            if (isDefaultBrokerPlace(known)) {
+                DEFAULT_BROKER_PLACE[0] = known;
+            }
         }
         return known;
     }

@@ -296,7 +296,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
             } catch (RuntimeException e) {
                 throw InvalidValueException.refusedDefault(DescribeQuotaResponse.Broker.class, e);
             }
-            DEFAULT_BROKER[0] = known;
+            if (isDefaultBroker(known)) {
+                DEFAULT_BROKER[0] = known;
+            }
         }
         return known;
     }

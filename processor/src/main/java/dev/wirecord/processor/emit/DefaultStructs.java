@@ -4,6 +4,9 @@ import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
+import dev.wirecord.processor.conversion.OptionalConversion;
+import dev.wirecord.processor.conversion.UserConversion;
+import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
@@ -54,16 +57,15 @@ final class DefaultStructs {
     List<MethodSpec> makers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
         return all().stream()
                 .filter(struct -> !struct.synthetic())
-                .map(struct -> method(struct)
-                        .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, arguments))))
-                        .build())
+                .map(struct -> maker(struct, arguments))
                 .toList();
     }
 
     /** The arrays of one element in which the methods of {@link #keepers} keep the structs. */
     List<FieldSpec> kept() {
         List<FieldSpec> fields = new ArrayList<>();
-        for (StructModel struct : all()) {
+        for (StructModel struct :
+                all().stream().filter(DefaultStructs::isImmutable).toList()) {
             fields.add(FieldSpec.builder(ArrayTypeName.of(struct.className()), MethodNames.defaultConstant(struct))
                     .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
                     .initializer("new $T[1]", struct.className())
@@ -72,9 +74,36 @@ final class DefaultStructs {
         return fields;
     }
 
-    /** Methods that make a struct at the first call. Records are immutable, so nothing need guard what is kept. */
+    /** Methods that return a default struct. They cache it only if decoded messages can safely share it. */
     List<MethodSpec> keepers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
-        return all().stream().map(struct -> keeper(struct, arguments)).toList();
+        return all().stream()
+                .map(struct -> isImmutable(struct) ? keeper(struct, arguments) : maker(struct, arguments))
+                .toList();
+    }
+
+    /** Returns whether a record that holds the defaults has no mutable part, whatever its constructor has done. */
+    private static boolean isImmutable(StructModel struct) {
+        return struct.fields().stream().allMatch(DefaultStructs::isImmutable);
+    }
+
+    private static boolean isImmutable(FieldModel field) {
+        if (field.conversion() instanceof UserConversion) {
+            return false;
+        }
+        if (field.isJavaNullByDefault() || field.conversion() instanceof OptionalConversion) {
+            return true;
+        }
+        if (Defaults.isStruct(field)) {
+            return isImmutable(field.struct());
+        }
+        // An array without elements cannot change, but a constructor may copy a collection into a mutable one.
+        return field.javaType() instanceof ArrayTypeName || field.carrier() == Carrier.VALUE;
+    }
+
+    private MethodSpec maker(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
+        return method(struct)
+                .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, arguments))))
+                .build();
     }
 
     private MethodSpec keeper(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
@@ -83,7 +112,10 @@ final class DefaultStructs {
                 .addStatement("$T known = $N[0]", struct.className(), kept)
                 .beginControlFlow("if (known == null)")
                 .addCode(made(struct, CodeBlock.of("known = $L", Defaults.struct(struct, arguments))))
+                // A constructor may replace a default, for example with a random id.
+                .beginControlFlow("if ($N(known))", MethodNames.isDefault(struct))
                 .addStatement("$N[0] = known", kept)
+                .endControlFlow()
                 .endControlFlow()
                 .addStatement("return known")
                 .build();
