@@ -237,7 +237,7 @@ public final class Input extends NumberInput {
      * Reads the int32 number of an array's elements; null is refused, and so is an array whose elements cannot all be
      * there, before memory is asked for them.
      *
-     * @param elementSize the fewest bytes that an element takes, at least 1
+     * @param elementSize the fewest bytes that an element takes
      */
     public int readArrayLength(int elementSize) {
         return requireElements(requireLength(readInt32(), "array"), elementSize);
@@ -275,7 +275,10 @@ public final class Input extends NumberInput {
 
     /** Refuses an array whose elements cannot all be there, as {@link ByteReader#requireElements} does. */
     int requireElements(int length, int elementSize) {
-        if (length > limits.maxArrayElements() || (long) length * elementSize > limit - position) {
+        boolean isTooLong = elementSize > 0
+                ? (long) length * elementSize > limit - position
+                : length > Math.max(limit - position, Output.MAX_EMPTY_ELEMENTS) || position > limit;
+        if (length > limits.maxArrayElements() || isTooLong) {
             throw tooManyElements(length, elementSize);
         }
         return length;
@@ -284,6 +287,10 @@ public final class Input extends NumberInput {
     private MalformedMessageException tooManyElements(int length, int elementSize) {
         if (length > limits.maxArrayElements()) {
             return malformed("array length " + length + " exceeds the limit of " + limits.maxArrayElements());
+        }
+        if (elementSize == 0) {
+            return malformed("array length " + length + " exceeds the remaining bytes and the limit of "
+                    + Output.MAX_EMPTY_ELEMENTS + " empty elements");
         }
         return malformed("array length " + length + " exceeds the remaining bytes"
                 + (length > remaining() ? "" : ", at " + elementSize + " bytes or more per element"));

@@ -21,6 +21,9 @@ public abstract sealed class Output permits ByteWriter {
     /** The most bytes of UTF-8 that Kafka lets a string have, compact or not. */
     public static final int MAX_STRING_BYTES = Short.MAX_VALUE;
 
+    /** The maximum number of array elements that take no bytes. The size of a message does not bound their count. */
+    public static final int MAX_EMPTY_ELEMENTS = 1000;
+
     // The JDK's own limit for arrays: some VMs keep a few words of an array for themselves.
     static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;
 

@@ -1,6 +1,7 @@
 package dev.wirecord.plan;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.Output;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -96,10 +97,14 @@ public final class FieldPlan {
     /** Reads the element count of an array, which is -1 for null. */
     int readCount(FrameInput in) {
         int count = isCompact ? in.readVarint() - 1 : in.readInt32();
-        if (count < (isNullable ? -1 : 0) || count > in.remaining()) {
+        if (count < (isNullable ? -1 : 0) || (count > in.remaining() && !allowsEmptyElements(count))) {
             throw invalid(in, "element count", count);
         }
         return count;
+    }
+
+    private boolean allowsEmptyElements(int count) {
+        return struct != null && count <= Output.MAX_EMPTY_ELEMENTS && struct.isEmpty();
     }
 
     /** Reads the null marker of a struct, if it has one, and returns whether the struct follows. */

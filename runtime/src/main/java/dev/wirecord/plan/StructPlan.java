@@ -44,6 +44,14 @@ public final class StructPlan {
         return schema;
     }
 
+    /** Returns whether the struct takes no bytes in this version. */
+    boolean isEmpty() {
+        return !hasTagSection
+                && positional.stream()
+                        .allMatch(field ->
+                                !field.isArray && !field.isNullable && field.struct != null && field.struct.isEmpty());
+    }
+
     /** Returns the fields of this version in wire order. */
     public List<FieldPlan> fields() {
         List<FieldPlan> all = new ArrayList<>(positional);

@@ -42,7 +42,7 @@ public final class MinimumSizes {
     }
 
     /**
-     * The fewest bytes of an element, in any of the versions; at least 1.
+     * The fewest bytes of an element, in any of the versions; 0 for a struct without fields or a tag section.
      *
      * @param element the type of the elements; a struct must be the same object as in the message's schema
      * @param compact whether lengths in the array are compact, which matters to strings and bytes
@@ -54,12 +54,10 @@ public final class MinimumSizes {
     private int of(StructSchema struct) {
         Integer size = known.get(struct);
         if (size == null) {
-            size = Math.max(
-                    1,
-                    reach.getOrDefault(struct, new TreeSet<>()).stream()
-                            .mapToInt(version -> of(struct, version))
-                            .min()
-                            .orElse(1));
+            size = reach.getOrDefault(struct, new TreeSet<>()).stream()
+                    .mapToInt(version -> of(struct, version))
+                    .min()
+                    .orElse(1);
             known.put(struct, size);
         }
         return size;

@@ -2,6 +2,7 @@ package dev.wirecord.walk;
 
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.Input;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -95,14 +96,15 @@ public final class SchemaWalk {
     private void array(FieldSchema field, FieldType element, boolean compact, boolean nullable) {
         LengthPrefix prefix = compact ? LengthPrefix.COMPACT : LengthPrefix.INT32;
         long raw = prefix.peek(in);
-        int count = count(compact, nullable);
+        int elementSize = minimum().ofElement(element, compact);
+        int count = elementSize > 0 ? count(compact, nullable) : countOfEmpty(compact, nullable);
         if (count < 0) {
             visitor.value(null, prefix, raw);
             return;
         }
         visitor.count(count, prefix, raw);
         try {
-            in.requireElements(count, minimum().ofElement(element, compact));
+            in.requireElements(count, elementSize);
         } catch (MalformedMessageException e) {
             visitor.tooManyElements(e);
         }
@@ -122,6 +124,18 @@ public final class SchemaWalk {
             return nullable ? in.readCompactNullableArrayLength() : in.readCompactArrayLength();
         }
         return nullable ? in.readNullableArrayLength() : in.readArrayLength();
+    }
+
+    /** Reads the count of elements that may take no bytes, which the reader's own methods would reject. */
+    private int countOfEmpty(boolean compact, boolean nullable) {
+        // The input does not check that the count is there, so a copy of the reader does.
+        Input input = in.input();
+        if (compact) {
+            in.copy().readUnsignedVarint();
+            return nullable ? input.readCompactNullableArrayLength(0) : input.readCompactArrayLength(0);
+        }
+        in.copy().readInt32();
+        return nullable ? input.readNullableArrayLength(0) : input.readArrayLength(0);
     }
 
     private MinimumSizes minimum() {

@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -60,6 +61,16 @@ final class StructArrays {
     int minimumSize(StructModel struct) {
         int version = span.versions().lowest();
         return new MinimumSizes(message.schema(), version).ofElement(struct.schema(), span.flexible());
+    }
+
+    /** Returns whether the struct takes no bytes in a version. */
+    boolean isEmpty(StructModel struct, int version) {
+        return !span.isFlexible(struct)
+                && struct.fields().stream()
+                        .filter(field -> field.schema().isPositional(version))
+                        .allMatch(field -> field.carrier() == Carrier.STRUCT
+                                && !field.schema().isNullable(version)
+                                && isEmpty(field.struct(), version));
     }
 
     private List<FieldModel> arrays(StructModel struct) {

@@ -79,6 +79,7 @@ final class WriteEmitter {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
+        limitEmptyElements(struct, body);
         put(
                 body,
                 CodeBlock.of(
@@ -95,6 +96,24 @@ final class WriteEmitter {
         body.end();
         body.statement("return at");
         return method(body, names.writeArray(struct, span, compact), list, "array");
+    }
+
+    /** Rejects more elements without bytes than a reader accepts. */
+    private void limitEmptyElements(StructModel struct, MethodBody body) {
+        CodeBlock isTooLong = CodeBlock.of("elements.size() > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
+        for (CodeBlock condition : body.branch(
+                        version -> arrays.isEmpty(struct, version) ? isTooLong : CodeBlock.of(""))
+                .conditions()) {
+            body.begin("if ($L)", condition);
+            body.statement(
+                    "throw $T.of($S + elements.size() + $S + $T.MAX_EMPTY_ELEMENTS + $S)",
+                    RuntimeNames.INVALID_VALUE,
+                    "array length ",
+                    " exceeds the limit of ",
+                    RuntimeNames.OUTPUT,
+                    " empty elements");
+            body.end();
+        }
     }
 
     private static MethodSpec method(MethodBody body, String name, TypeName type, String parameter) {

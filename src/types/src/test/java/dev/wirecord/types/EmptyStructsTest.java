@@ -1,0 +1,72 @@
+package dev.wirecord.types;
+
+import static dev.wirecord.types.Codecs.assertBytes;
+import static dev.wirecord.types.Codecs.codec;
+import static dev.wirecord.types.Codecs.invalid;
+import static dev.wirecord.types.Codecs.malformed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.explain.ValueReader;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A struct without fields takes no bytes in a version that is not flexible. */
+class EmptyStructsTest {
+
+    record Options(@KafkaField(versions = "1+") int priority) {}
+
+    record Line(long sku, Options options) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Basket(List<Line> lines) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Choices(List<Options> options) {}
+
+    @Test
+    void anElementContainsOne() {
+        assertBytes("00000001 0000000000000007", new Basket(List.of(new Line(7, new Options(0)))), 0);
+    }
+
+    @Test
+    void anElementIsOne() {
+        assertBytes("00000003", choices(3), 0);
+        assertBytes("000003e8", choices(1000), 0);
+        Object elements = ValueReader.read(
+                        codec(Choices.class).schema(),
+                        0,
+                        ByteBuffer.wrap(HexFormat.of().parseHex("00000003")))
+                .get("Options");
+        assertEquals(3, ((List<?>) elements).size());
+    }
+
+    @Test
+    void bothDirectionsLimitTheNumberOfEmptyElements() {
+        assertEquals(
+                "Choices v0, options: array length 1001 exceeds the limit of 1000 empty elements",
+                invalid(choices(1001), 0).getMessage());
+        assertEquals(
+                "array length 1001 exceeds the remaining bytes and the limit of 1000 empty elements",
+                malformed(Choices.class, 0, "000003e9").reason());
+        assertBytes("000003e9" + "00000000".repeat(1001), choices(1001), 1);
+    }
+
+    @Test
+    void aTruncatedArrayIsMalformed() {
+        assertEquals(
+                "options", malformed(Choices.class, 0, "000000").fieldPath().orElseThrow());
+        assertEquals(
+                "options[1].priority",
+                malformed(Choices.class, 1, "00000002 00000001").fieldPath().orElseThrow());
+    }
+
+    private static Choices choices(int count) {
+        return new Choices(Collections.nCopies(count, new Options(0)));
+    }
+}
