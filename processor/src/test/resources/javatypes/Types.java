@@ -54,6 +54,15 @@ public interface Types {
         WEST
     }
 
+    enum Color {
+        RED,
+        @KafkaUnknown
+        UNKNOWN,
+        GREEN
+    }
+
+    record Snake(int order_id, Long line_2_total) {}
+
     record Line(String sku, Status status, BigDecimal price) {}
 
     record Span(int years, int months, int days) {}
@@ -120,8 +129,10 @@ public interface Types {
     @KafkaUnknown
     record Unknown(TaggedFields fields) implements Payment {}
 
-    final class Adapters {
-        private Adapters() {}
+    final class MoreAdapters extends Adapters {}
+
+    class Adapters {
+        Adapters() {}
 
         public static String toWire(URI value) {
             return value.toString();

@@ -23,8 +23,8 @@ class Input {
             //                         ^ [DefaultUnreadable] "null" is not a default for offset: an int64 is a number from -9223372036854775808 to 9223372036854775807, decimal or 0x hex. Restore the released default, or for a new field correct or remove `defaultValue`.
             @KafkaField(defaultValue = "half") double ratio,
             //                         ^ [DefaultUnreadable] "half" is not a default for ratio: a float64 is a decimal number, "NaN" or "Infinity". Restore the released default, or for a new field correct or remove `defaultValue`.
-            @KafkaField(defaultValue = "00000000-0000-0000-0000-000000000000") UUID id,
-            //                         ^ [DefaultUnreadable] "00000000-0000-0000-0000-000000000000" is not a default for id: a uuid is 22 characters of URL-safe base64 without padding. Restore the released default, or for a new field correct or remove `defaultValue`.
+            @KafkaField(defaultValue = "0-0-0-0-0") UUID id,
+            //                         ^ [DefaultUnreadable] "0-0-0-0-0" is not a default for id: a UUID is 32 hex digits with dashes, or 22 characters of URL-safe base64. Restore the released default, or for a new field correct or remove `defaultValue`.
             @KafkaField(defaultValue = "a,b") List<String> topics,
             //                         ^ [DefaultUnreadable] "a,b" is not a default for topics: []string has no default but "" and "null". Restore the released default, or for a new field correct or remove `defaultValue`.
             @KafkaField(defaultValue = "{}", nullable = "0+") Entry entry,

@@ -1,16 +1,14 @@
 package org.example;
 
 import dev.wirecord.annotation.*;
-import java.util.*;
 
 class Input {
 
-    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
     record Order(
-            Status status,
-            //     ^ [EnumWithoutCodes] Enum Status has no codes, and ordinals change when constants move. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or `adapter = ...` on the field if you cannot change it.
-            List<java.time.DayOfWeek> days) {}
-            //                        ^ [EnumWithoutCodes] Enum DayOfWeek has no codes, and ordinals change when constants move. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or `adapter = ...` on the field if you cannot change it.
+            Status status) {}
 
+    @KafkaEnum(type = short.class)
+ // ^ [EnumWithoutCodes] @KafkaEnum sets the width of codes, but Status has none. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or remove @KafkaEnum to encode their names.
     enum Status { NEW }
 }

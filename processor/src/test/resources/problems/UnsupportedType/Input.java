@@ -7,22 +7,14 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Order(
-            Integer boxed,
-            //      ^ [UnsupportedType] Integer has no Kafka encoding. Use int, or Optional<Integer> if it can be absent.
-            float[] ratios,
-            //      ^ [UnsupportedType] float[] has no Kafka encoding. Use List<Float>.
             char[] letters,
-            //     ^ [UnsupportedType] char[] has no Kafka encoding. Use List<Character> with an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(char)` and `static char fromWire(W)` for a supported type W.
+            //     ^ [UnsupportedType] char[] has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(char)` and `static char fromWire(W)` for a supported type W.
             List<Optional<String>> groups,
             //                     ^ [UnsupportedType] List<Optional<String>> has no Kafka encoding. Use a record with one component in place of Optional<String>.
             List<Map<String, String>> maps,
             //                        ^ [UnsupportedType] List<Map<String, String>> has no Kafka encoding. Use a record with one component in place of Map<String, String>.
-            java.time.Duration[] timeouts,
-            //                   ^ [UnsupportedType] Duration[] has no Kafka encoding. Use List<Duration>.
-            String[] topics,
-            //       ^ [UnsupportedType] String[] has no Kafka encoding. Use List<String>.
             int[][] matrix,
-            //      ^ [UnsupportedType] int[][] has no Kafka encoding. Use List<int[]> with a record with one component in place of int[].
+            //      ^ [UnsupportedType] int[][] has no Kafka encoding. Use a record with one component in place of int[].
             List<List<Integer>> lists,
             //                  ^ [UnsupportedType] List<List<Integer>> has no Kafka encoding. Use a record with one component in place of List<Integer>.
             List<dev.wirecord.record.Records> batches,
@@ -39,8 +31,16 @@ class Input {
             //                    ^ [UnsupportedType] TreeMap<String, Long> has no Kafka encoding. Use Map<String, Long>.
             Collection<String> names,
             //                 ^ [UnsupportedType] Collection<String> has no Kafka encoding. Use List<String>.
-            Set<Entry> set,
-            //         ^ [UnsupportedType] Set<Input.Entry> has no Kafka encoding. Use List<Input.Entry>, because the elements of a Set must be scalars; or @KafkaValue on Input.Entry, if no released message has it as a struct.
+            Set<List<String>> paths,
+            //                ^ [UnsupportedType] Set<List<String>> has no Kafka encoding. Use a record with one component in place of List<String>.
+            Map<java.time.ZonedDateTime, Long> byTime,
+            //                                 ^ [UnsupportedType] Map<ZonedDateTime, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars.
+            Map<Entry, Long> byEntry,
+            //               ^ [UnsupportedType] Map<Input.Entry, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or @KafkaValue on Input.Entry, if no released message has it as a struct.
+            dev.wirecord.type.OpenEnum<?> open,
+            //                            ^ [UnsupportedType] OpenEnum<?> has no Kafka encoding. Use a concrete type in place of ?.
+            @SuppressWarnings("rawtypes") dev.wirecord.type.OpenEnum rawOpen,
+            //                                                       ^ [UnsupportedType] OpenEnum has no Kafka encoding. Use OpenEnum with an enum as its type argument.
             Set<byte[]> digests,
             //          ^ [UnsupportedType] Set<byte[]> has no Kafka encoding. Use ByteBuffer in place of byte[], which Java compares by identity.
             Map<List<String>, Long> byPath,

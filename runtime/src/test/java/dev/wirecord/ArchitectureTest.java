@@ -55,7 +55,7 @@ class ArchitectureTest {
 
     /** Which packages a package may import; the only circles are in released API. */
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
-            Map.entry("codec", Set.of("error", "io", "schema", "walk")),
+            Map.entry("codec", Set.of("error", "io", "schema", "type", "walk")),
             Map.entry("compression", Set.of("error", "io")),
             Map.entry(
                     "conversation",
@@ -73,7 +73,7 @@ class ArchitectureTest {
             Map.entry("rejection", Set.of("explain", "logical", "schema")),
             Map.entry("schema", Set.of("error", "logical", "type")),
             Map.entry("type", Set.of("error", "io")),
-            Map.entry("walk", Set.of("error", "io", "schema")));
+            Map.entry("walk", Set.of("error", "io", "logical", "schema", "type")));
 
     @Test
     void packagesImportWhatTheyMay() throws IOException {

@@ -177,7 +177,8 @@ class WriteErrorsTest {
 
     @Test
     void valuesThatNoVersionHas() {
-        String tooLong = ": string length 40000 exceeds the limit of 32767 bytes";
+        String tooLong =
+                ": string length 40000 exceeds the limit of 32767 bytes; longer text needs @KafkaField(adapter = LongText.class)";
         String tooLarge = ": a uint16 must be from 0 to 65535, but was 65536";
         for (int version = 0; version <= 3; version++) {
             assertInvalid("hostIsTooLong", version, "brokers[1].host", ", brokers[1].host" + tooLong);
@@ -203,7 +204,7 @@ class WriteErrorsTest {
                 "leadersOwnersNameIsTooLong",
                 3,
                 "leader.owner.name",
-                ", leader.owner.name: string length 32768 exceeds the limit of 32767 bytes");
+                ", leader.owner.name: string length 32768 exceeds the limit of 32767 bytes; longer text needs @KafkaField(adapter = LongText.class)");
         assertInvalid(
                 "othersHoldAKnownTag",
                 3,

@@ -1,6 +1,7 @@
 package dev.wirecord.codec;
 
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.type.OpenEnum;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public final class Conversions {
     // Arithmetic on a decimal takes time and memory in proportion to its scale, which four bytes could set to billions.
     private static final int MAX_SCALE = 10_000;
     private static final int MAX_UNSCALED_BYTES = 4096;
+    private static final int MAX_QUOTED_CHARS = 60;
 
     private Conversions() {}
 
@@ -114,6 +116,39 @@ public final class Conversions {
         }
     }
 
+    /** Creates the exception for a name that no constant of an enum has. */
+    public static RuntimeException unknownConstant(String type, String name) {
+        return new IllegalArgumentException("unknown " + type + " name " + quote(name));
+    }
+
+    /** Quotes text from the wire for an error message, so that it cannot flood a log or act on a terminal. */
+    static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        text.codePoints()
+                .limit(MAX_QUOTED_CHARS)
+                .forEach(c -> quoted.appendCodePoint((c >= ' ' && c <= '~') || Character.isLetterOrDigit(c) ? c : '?'));
+        return quoted.append(text.codePointCount(0, text.length()) > MAX_QUOTED_CHARS ? "...\"" : "\"")
+                .toString();
+    }
+
+    /** Returns the code of an unknown enum value, which must fit a signed integer with that many bits. */
+    public static int unknownCode(OpenEnum<?> value, int bits) {
+        int code = value.unknownCode()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the enum is encoded by code, but the unknown value is a name"));
+        if (code << (Integer.SIZE - bits) >> (Integer.SIZE - bits) != code) {
+            throw new IllegalArgumentException("code " + code + " is out of range for int" + bits);
+        }
+        return code;
+    }
+
+    /** Returns the name of an unknown enum value. */
+    public static String unknownName(OpenEnum<?> value) {
+        return value.unknownName()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the enum is encoded by name, but the unknown value is a code"));
+    }
+
     /** Compares strings, UUIDs or byte buffers by their unsigned bytes on the wire. */
     public static <W extends Comparable<W>> int compare(W left, W right) {
         return WireOrder.order(left, right);
@@ -140,6 +175,24 @@ public final class Conversions {
         if (set.size() < wire.size()) {
             // Different wire values may become one element, as unknown enum codes do. Sorting rejects only equal ones.
             WireOrder.sortDistinct(new ArrayList<>(wire));
+        }
+        return Collections.unmodifiableSet(set);
+    }
+
+    /** Returns the elements of a set of structs. They are sorted after they have been written. */
+    public static <E> List<E> toList(Set<E> set) {
+        HashCollisions.check(set);
+        return new ArrayList<>(set);
+    }
+
+    /** Returns an unmodifiable set of structs in the order of {@code elements}, and rejects duplicates. */
+    public static <E> Set<E> toSet(List<E> elements) {
+        HashCollisions.check(elements);
+        Set<E> set = new LinkedHashSet<>(capacity(elements));
+        for (int i = 0; i < elements.size(); i++) {
+            if (!set.add(elements.get(i))) {
+                throw failedAt("[" + i + "]", new IllegalArgumentException("duplicate element"));
+            }
         }
         return Collections.unmodifiableSet(set);
     }

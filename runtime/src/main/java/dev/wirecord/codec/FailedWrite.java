@@ -22,7 +22,12 @@ final class FailedWrite {
      */
     static <T> RuntimeException explain(
             RuntimeException error, MessageCodec<T> codec, int version, ByteWriter out, int start, T message) {
-        RuntimeException exact = find(error, codec, version, out, start, message);
+        // A failed conversion names its field. Repeating it would double the time for each level of nested messages.
+        if (error instanceof ConversionException) {
+            out.truncate(start);
+        }
+        RuntimeException exact =
+                error instanceof ConversionException ? error : find(error, codec, version, out, start, message);
         if (exact instanceof ConversionException rejected) {
             return rejected.whileWriting(codec, version, message);
         }

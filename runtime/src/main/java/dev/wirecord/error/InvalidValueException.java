@@ -35,6 +35,12 @@ public final class InvalidValueException extends KafkaCodecException {
         return new InvalidValueException(new ValueText(field, field, "is null", null));
     }
 
+    /** Creates an error for a null in a boxed number that is not declared as nullable. */
+    public static RuntimeException notNullable(String field) {
+        return new InvalidValueException(
+                new ValueText(field, field, "is null, but its @KafkaField has no `nullable`", null));
+    }
+
     /**
      * Creates an error for a null in a field that the caller does not know.
      *

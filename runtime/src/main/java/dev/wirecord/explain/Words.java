@@ -1,8 +1,11 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.logical.About;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
+import java.nio.ByteBuffer;
 
 /** How a part of a frame speaks of its fields. */
 interface Words {
@@ -21,6 +24,9 @@ interface Words {
 
         @Override
         public String meaning(FieldSchema field, Object value) {
+            if (value instanceof ByteBuffer bytes && LogicalType.is(field, Kind.TEXT)) {
+                return ValueText.readable(bytes);
+            }
             return value instanceof Number code ? FieldHints.enumNames(field).getOrDefault(code.intValue(), "") : "";
         }
 

@@ -305,6 +305,17 @@ public final class ArrayWriter {
         return values instanceof ObjectList || values instanceof RandomAccess ? values : new ArrayList<>(values);
     }
 
+    /**
+     * Sorts the elements of the array that was written last by their unsigned bytes, so that equal sets have equal bytes.
+     *
+     * @param start the index of the array's length
+     * @param bounds the index of each element, followed by the index after the last one
+     * @throws InvalidValueException if two elements have the same bytes
+     */
+    public static void sortDistinct(Output out, int start, int[] bounds) {
+        ElementSorter.sort(out, start, bounds);
+    }
+
     private static <E> E element(List<E> values, int index) {
         E value = values.get(index);
         if (value == null) {

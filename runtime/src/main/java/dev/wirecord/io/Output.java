@@ -341,8 +341,8 @@ public abstract sealed class Output permits ByteWriter {
         // An unpaired surrogate becomes a question mark, as in kafka-clients.
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > MAX_STRING_BYTES) {
-            throw InvalidValueException.of(
-                    "string length " + utf8.length + " exceeds the limit of " + MAX_STRING_BYTES + " bytes");
+            throw InvalidValueException.of("string length " + utf8.length + " exceeds the limit of " + MAX_STRING_BYTES
+                    + " bytes; longer text needs @KafkaField(adapter = LongText.class)");
         }
         if (utf8.length > value.length()) {
             expectsNonAscii = true;

@@ -103,6 +103,63 @@ final class Payloads {
         }
     }
 
+    /** Returns where ascending indexes are in the result of {@link #join}, if it starts at the first of them. */
+    int[] offsets(int[] bounds) {
+        int[] offsets = new int[bounds.length];
+        int next = firstAfter(bounds[0]);
+        int bytes = 0;
+        for (int i = 0; i < bounds.length; i++) {
+            for (; next < count && indexes[next] <= bounds[i]; next++) {
+                bytes += views[next].sizeInBytes();
+            }
+            offsets[i] = bounds[i] - bounds[0] + bytes;
+        }
+        return offsets;
+    }
+
+    /** Copies the end of the buffer, from {@code start} to {@code end}, together with the payloads in it. */
+    byte[] join(byte[] buffer, int start, int end) {
+        ByteBuffer joined = ByteBuffer.allocate(end - start + bytesFrom(start + 1));
+        int from = start;
+        for (int i = firstAfter(start); i < count; i++) {
+            joined.put(buffer, from, indexes[i] - from).put(views[i].buffer());
+            from = indexes[i];
+        }
+        return joined.put(buffer, from, end - from).array();
+    }
+
+    /** Moves payloads along with their elements, which were between {@code bounds} and are now in {@code order}. */
+    void reorder(int[] bounds, int[] order) {
+        int first = firstAfter(bounds[0]);
+        Records[] movedViews = new Records[count - first];
+        int[] movedIndexes = new int[count - first];
+        int moved = 0;
+        int at = bounds[0];
+        for (int element : order) {
+            for (int i = firstAfter(bounds[element]); i < count && indexes[i] <= bounds[element + 1]; i++) {
+                movedViews[moved] = views[i];
+                movedIndexes[moved++] = indexes[i] - bounds[element] + at;
+            }
+            at += bounds[element + 1] - bounds[element];
+        }
+        System.arraycopy(movedViews, 0, views, first, moved);
+        System.arraycopy(movedIndexes, 0, indexes, first, moved);
+    }
+
+    /** Returns the number of the first payload whose index is greater. A payload follows its length, in the same element. */
+    private int firstAfter(int index) {
+        int low = 0;
+        for (int high = count; low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (indexes[middle] > index) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
     /** The bytes of the buffer up to {@code end}, and the payloads between them; nothing is copied. */
     ByteBuffer[] between(byte[] buffer, int end) {
         ByteBuffer copied = ByteBuffer.wrap(buffer).asReadOnlyBuffer();

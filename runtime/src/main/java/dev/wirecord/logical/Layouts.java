@@ -36,13 +36,26 @@ public final class Layouts {
         return switch (type.kind()) {
             case PLAIN -> true;
             case ENUM ->
-                !type.codes().isEmpty()
-                        && holds(value, type.codes().firstKey())
-                        && holds(value, type.codes().lastKey());
+                type.codes().isEmpty()
+                        ? value == ScalarType.STRING && !type.names().isEmpty()
+                        : holds(value, type.codes().firstKey())
+                                && holds(value, type.codes().lastKey());
             case ERROR_CODE -> value == ScalarType.INT16;
             case FLOAT32 -> value == ScalarType.FLOAT64;
-            case EPOCH_MILLIS, DURATION_MILLIS -> value == ScalarType.INT64 || value == ScalarType.UINT32;
+            case EPOCH_MILLIS, DURATION_MILLIS, TIME_NANOS -> value == ScalarType.INT64 || value == ScalarType.UINT32;
             case EPOCH_DAYS -> value == ScalarType.INT32 || value == ScalarType.UINT16;
+            case INSTANT, LOCAL_DATE_TIME ->
+                has(value, List.of("Seconds", "Nanos"), ScalarType.INT64, ScalarType.INT32);
+            case OFFSET_DATE_TIME ->
+                has(
+                        value,
+                        List.of("Seconds", "Nanos", "OffsetSeconds"),
+                        ScalarType.INT64,
+                        ScalarType.INT32,
+                        ScalarType.INT32);
+            case ZONED_DATE_TIME ->
+                has(value, List.of("Seconds", "Nanos", "Zone"), ScalarType.INT64, ScalarType.INT32, ScalarType.STRING);
+            case TEXT -> value == ScalarType.BYTES;
             case DECIMAL -> has(value, List.of("Scale", "Unscaled"), ScalarType.INT32, ScalarType.BYTES);
             case OPTIONAL ->
                 !isArray

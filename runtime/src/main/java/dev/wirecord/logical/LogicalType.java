@@ -1,18 +1,28 @@
 package dev.wirecord.logical;
 
 import dev.wirecord.schema.FieldSchema;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The meaning of a field's values. For an array other than a map, it describes the elements.
  *
  * @param codes the names of an enum's constants or a union's cases, by code
+ * @param names the constants of an enum that is encoded by name
  * @param unknown how readers treat a value that is not listed
  * @param absent the value that stands for an empty optional, in the syntax of defaults; empty if there is none
  * @param isSet whether the field is an array of distinct elements whose order has no meaning
  */
-public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown unknown, String absent, boolean isSet) {
+public record LogicalType(
+        Kind kind,
+        SortedMap<Integer, String> codes,
+        SortedSet<String> names,
+        Unknown unknown,
+        String absent,
+        boolean isSet) {
 
     /** The type of a value that means no more than its Kafka type. */
     public static final LogicalType PLAIN = of(Kind.PLAIN);
@@ -27,6 +37,18 @@ public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown u
         EPOCH_MILLIS("epoch-millis"),
         DURATION_MILLIS("duration-millis"),
         EPOCH_DAYS("epoch-days"),
+        /** The nanoseconds since midnight. */
+        TIME_NANOS("time-nanos"),
+        /** The struct {@code {Seconds, Nanos}}, since 1970. */
+        INSTANT("instant"),
+        /** The struct {@code {Seconds, Nanos}}, as if in UTC. */
+        LOCAL_DATE_TIME("local-date-time"),
+        /** The struct {@code {Seconds, Nanos, OffsetSeconds}}. */
+        OFFSET_DATE_TIME("offset-date-time"),
+        /** The struct {@code {Seconds, Nanos, Zone}}. */
+        ZONED_DATE_TIME("zoned-date-time"),
+        /** Bytes that are UTF-8. */
+        TEXT("text"),
         /** The struct {@code {Scale, Unscaled}}. */
         DECIMAL("decimal"),
         /** The nullable struct {@code {Value}}. */
@@ -48,6 +70,11 @@ public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown u
         public String keyword() {
             return keyword;
         }
+
+        /** Returns whether this is a time that is encoded as a struct. */
+        public boolean isTimeStruct() {
+            return this == INSTANT || this == LOCAL_DATE_TIME || this == OFFSET_DATE_TIME || this == ZONED_DATE_TIME;
+        }
     }
 
     /** What a reader does with an enum value or a union case that it does not know. */
@@ -61,7 +88,8 @@ public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown u
 
     /** Returns a type without codes. */
     public static LogicalType of(Kind kind) {
-        return new LogicalType(kind, Collections.emptySortedMap(), Unknown.REJECTED, "", false);
+        return new LogicalType(
+                kind, Collections.emptySortedMap(), Collections.emptySortedSet(), Unknown.REJECTED, "", false);
     }
 
     /** Returns the type of a field. A type that does not fit the field's Kafka type is ignored. */
@@ -70,20 +98,25 @@ public record LogicalType(Kind kind, SortedMap<Integer, String> codes, Unknown u
     }
 
     public LogicalType withCodes(SortedMap<Integer, String> newCodes) {
-        return new LogicalType(kind, Collections.unmodifiableSortedMap(newCodes), unknown, absent, isSet);
+        return new LogicalType(kind, Collections.unmodifiableSortedMap(newCodes), names, unknown, absent, isSet);
+    }
+
+    public LogicalType withNames(Collection<String> newNames) {
+        return new LogicalType(
+                kind, codes, Collections.unmodifiableSortedSet(new TreeSet<>(newNames)), unknown, absent, isSet);
     }
 
     public LogicalType withUnknown(Unknown newUnknown) {
-        return new LogicalType(kind, codes, newUnknown, absent, isSet);
+        return new LogicalType(kind, codes, names, newUnknown, absent, isSet);
     }
 
     public LogicalType withAbsent(String text) {
-        return new LogicalType(kind, codes, unknown, text, isSet);
+        return new LogicalType(kind, codes, names, unknown, text, isSet);
     }
 
     /** Returns the type of a set of these values. */
     public LogicalType asSet() {
-        return new LogicalType(kind, codes, unknown, absent, true);
+        return new LogicalType(kind, codes, names, unknown, absent, true);
     }
 
     /** Returns whether the field has this kind of type. */

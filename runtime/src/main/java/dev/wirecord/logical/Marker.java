@@ -3,6 +3,7 @@ package dev.wirecord.logical;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ final class Marker {
     private static final String START = "[wirecord: ";
     private static final String ABSENT = "absent=";
     private static final String CODES = "codes=";
+    private static final String NAMES = "names=";
 
     // Leaves room for documentation in a string constant.
     private static final int MAX_LIST_BYTES = 48_000;
@@ -37,11 +39,14 @@ final class Marker {
         text.append(type.absent().isEmpty() ? "" : " " + ABSENT + type.absent());
         List<String> codes = new ArrayList<>();
         type.codes().forEach((code, name) -> codes.add(code + ":" + name));
-        return text.append(list(CODES, codes)).append(']').toString();
+        return text.append(list(CODES, codes))
+                .append(list(NAMES, type.names()))
+                .append(']')
+                .toString();
     }
 
     /** Formats as many items as fit. */
-    private static String list(String attribute, List<String> items) {
+    private static String list(String attribute, Collection<String> items) {
         String kept = prefix(String.join(",", items) + ",", MAX_LIST_BYTES);
         return items.isEmpty() ? "" : " " + attribute + kept.substring(0, Math.max(0, kept.lastIndexOf(',')));
     }
@@ -72,6 +77,10 @@ final class Marker {
                 type = type.withAbsent(word.substring(ABSENT.length()));
             } else if (word.startsWith(CODES)) {
                 type = type.withCodes(parseCodes(word.substring(CODES.length()), ",", ":"));
+            } else if (word.startsWith(NAMES)) {
+                List<String> names = split(word.substring(NAMES.length()), ",");
+                names.forEach(Marker::requireName);
+                type = type.withNames(names);
             }
         }
         return type;

@@ -38,7 +38,8 @@ final class Sentences {
     private static String constants(LogicalType type) {
         List<String> codes = new ArrayList<>();
         type.codes().forEach((code, name) -> codes.add(code + " = " + name));
-        return CODES + String.join(", ", codes) + ".";
+        return (codes.isEmpty() ? "Enum names: " + String.join(", ", type.names()) : CODES + String.join(", ", codes))
+                + ".";
     }
 
     private static String sentence(Kind kind) {
@@ -47,6 +48,8 @@ final class Sentences {
             case EPOCH_MILLIS -> "Milliseconds since 1970-01-01T00:00Z.";
             case DURATION_MILLIS -> "Duration in milliseconds.";
             case EPOCH_DAYS -> "Days since 1970-01-01.";
+            case TIME_NANOS -> "Nanoseconds since midnight.";
+            case TEXT -> "UTF-8 text.";
             default -> "";
         };
     }

@@ -6,16 +6,20 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import java.util.Collection;
+import java.util.List;
 
 /** Helps tools that build messages from a schema to choose wire values that the codec accepts. */
 public final class ValidValues {
 
     private ValidValues() {}
 
-    /** Returns the wire values of an enum's constants, with codes as {@code Integer}; empty for other types. */
+    /** Returns the names or {@code Integer} codes of an enum's constants; empty for other types. */
     public static Collection<?> constants(FieldSchema field) {
         LogicalType type = LogicalType.of(field);
-        return (type.kind() == Kind.ENUM ? type : LogicalType.PLAIN).codes().keySet();
+        if (type.kind() != Kind.ENUM) {
+            return List.of();
+        }
+        return type.codes().isEmpty() ? type.names() : type.codes().keySet();
     }
 
     /** Returns a value of an enum field: the preferred one if listed, else the explicit default, else the first. */
@@ -31,7 +35,10 @@ public final class ValidValues {
 
     /** Returns whether a wire value is one of the field's enum constants. */
     public static boolean isConstant(FieldSchema field, Object value) {
-        return value instanceof Number code && constants(field).contains(code.intValue());
+        LogicalType type = LogicalType.of(field);
+        return value instanceof Number code
+                ? type.codes().containsKey(code.intValue())
+                : type.names().contains(String.valueOf(value));
     }
 
     /**

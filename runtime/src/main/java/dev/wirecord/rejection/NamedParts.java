@@ -1,6 +1,8 @@
 package dev.wirecord.rejection;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
@@ -156,6 +158,7 @@ public final class NamedParts {
 
     private static boolean isOffset(FieldSchema field) {
         return field.type() == ScalarType.INT64
+                && !LogicalType.is(field, Kind.TIME_NANOS)
                 && (field.name().endsWith("Offset") || field.name().endsWith("Watermark"));
     }
 

@@ -15,13 +15,13 @@ public final class FieldHints {
 
     private FieldHints() {}
 
-    /** Returns the names of a field's enum constants by code; empty if it is neither an enum nor an array of enums. */
+    /** Returns the names of a field's enum constants by code; empty unless it is an enum with codes, or an array of one. */
     public static SortedMap<Integer, String> enumNames(FieldSchema field) {
         LogicalType type = LogicalType.of(field);
         return type.kind() == Kind.ENUM ? type.codes() : Collections.emptySortedMap();
     }
 
-    /** Checks whether the field is an enum or an array of enums. */
+    /** Checks whether the field is an enum with codes, or an array of one. */
     public static boolean isEnum(FieldSchema field) {
         return !enumNames(field).isEmpty();
     }

@@ -2,6 +2,8 @@ package dev.wirecord.walk;
 
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.schema.ScalarType;
+import dev.wirecord.type.LongText;
+import java.nio.ByteBuffer;
 
 /** Reads values without parts and tells a visitor. */
 public final class ScalarWalk {
@@ -20,6 +22,20 @@ public final class ScalarWalk {
         LengthPrefix prefix = prefix(type, compact);
         long raw = prefix.peek(in);
         visitor.value(value(type, compact, nullable), prefix, raw);
+    }
+
+    /** Checks that the next bytes value is UTF-8, without reading past it. */
+    void requireText(boolean compact, boolean nullable) {
+        int start = in.offset();
+        ByteBuffer bytes = in.readByteBuffer(bytesLength(compact, nullable));
+        in.input().moveTo(start);
+        try {
+            if (bytes != null) {
+                LongText.fromWire(bytes);
+            }
+        } catch (IllegalArgumentException e) {
+            throw in.malformed(e.getMessage());
+        }
     }
 
     private static LengthPrefix prefix(ScalarType type, boolean compact) {

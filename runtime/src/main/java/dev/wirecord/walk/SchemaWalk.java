@@ -3,6 +3,8 @@ package dev.wirecord.walk;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.Input;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -65,9 +67,16 @@ public final class SchemaWalk {
         } else if (field.type() instanceof ArrayType array) {
             array(field, array.element(), compact, nullable);
         } else {
-            scalars.read((ScalarType) field.type(), compact, nullable);
+            scalar(field, (ScalarType) field.type(), compact, nullable);
         }
         visitor.end(in.offset());
+    }
+
+    private void scalar(FieldSchema field, ScalarType type, boolean compact, boolean nullable) {
+        if (type == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT)) {
+            scalars.requireText(compact, nullable);
+        }
+        scalars.read(type, compact, nullable);
     }
 
     private static PartKind kind(FieldType type) {
@@ -113,7 +122,7 @@ public final class SchemaWalk {
             if (element instanceof StructSchema struct) {
                 struct(struct);
             } else {
-                scalars.read((ScalarType) element, compact, false);
+                scalar(field, (ScalarType) element, compact, false);
             }
             visitor.end(in.offset());
         }

@@ -110,7 +110,8 @@ class MessageCodecTest {
         Throwable refusal = assertThrows(InvalidValueException.class, () -> codec.write(out, message, 1));
 
         assertEquals(
-                "PingRequest v1, text: string length 32768 exceeds the limit of 32767 bytes", refusal.getMessage());
+                "PingRequest v1, text: string length 32768 exceeds the limit of 32767 bytes; longer text needs @KafkaField(adapter = LongText.class)",
+                refusal.getMessage());
         assertHex("55", out.toByteArray());
     }
 

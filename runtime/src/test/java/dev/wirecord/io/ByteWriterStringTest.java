@@ -143,7 +143,9 @@ class ByteWriterStringTest {
         assertThrows(InvalidValueException.class, () -> out.writeNullableString(value));
         assertThrows(InvalidValueException.class, () -> out.writeCompactNullableString(value));
 
-        assertEquals("string length 32768 exceeds the limit of 32767 bytes", refusal.getMessage());
+        assertEquals(
+                "string length 32768 exceeds the limit of 32767 bytes; longer text needs @KafkaField(adapter = LongText.class)",
+                refusal.getMessage());
         assertHex("", out.toByteArray());
     }
 }

@@ -33,22 +33,26 @@ final class ConversionCheck implements MessageCheck {
     }
 
     private static void checkDefault(FieldDeclaration field, Diagnostics diagnostics) {
-        LogicalType logicalType = field.type().conversion().logicalType();
         whyNoDefault(field)
                 .ifPresent(reason -> diagnostics.report(
                         (field.tag().written() ? field.tag() : field.versions()).anchor(),
                         TypeProblem.DEFAULT_MISSING,
                         field.component(),
                         reason,
-                        logicalType.kind() == Kind.ENUM
-                                ? "Write `defaultValue = \""
-                                        + logicalType
-                                                .codes()
-                                                .get(logicalType.codes().firstKey())
-                                        + "\"` or, if the field was released, declare it as Optional<"
-                                        + KafkaTypes.named(field) + "> with `absent = \"0\"`"
-                                : "Declare it as Optional<" + KafkaTypes.named(field)
-                                        + "> or, if the field was released, keep it in all versions"));
+                        defaultAdvice(field)));
+    }
+
+    private static String defaultAdvice(FieldDeclaration field) {
+        LogicalType type = field.type().conversion().logicalType();
+        String optional = "Optional<" + KafkaTypes.named(field) + ">";
+        if (type.kind() != Kind.ENUM) {
+            return "Declare it as " + optional + " or, if the field was released, keep it in all versions";
+        }
+        return type.codes().isEmpty()
+                ? "Write `defaultValue = \"" + type.names().first() + "\"` or, for a new field, declare it as "
+                        + optional
+                : "Write `defaultValue = \"" + type.codes().get(type.codes().firstKey())
+                        + "\"` or, if the field was released, declare it as " + optional + " with `absent = \"0\"`";
     }
 
     private static Optional<String> whyNoDefault(FieldDeclaration field) {

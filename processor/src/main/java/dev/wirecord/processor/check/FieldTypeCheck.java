@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.annotation.WireType;
+import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
@@ -70,13 +71,7 @@ final class FieldTypeCheck implements MessageCheck {
     private static void reportUnsupported(FieldDeclaration field, Diagnostics diagnostics) {
         String hint = field.type().hint();
         if (hint != null) {
-            boolean isNullableNumber =
-                    field.type().name().isBoxedPrimitive() && field.nullable().written() && hint.contains("Optional<");
-            diagnostics.report(
-                    field.anchor(),
-                    Problem.UNSUPPORTED_TYPE,
-                    KafkaTypes.named(field),
-                    hint + (isNullableNumber ? ", and remove `nullable`" : ""));
+            diagnostics.report(field.anchor(), Problem.UNSUPPORTED_TYPE, KafkaTypes.named(field), hint);
         }
     }
 
@@ -135,6 +130,7 @@ final class FieldTypeCheck implements MessageCheck {
         if (topLevel) {
             obstacle = "the message itself is in no list";
         } else if (KafkaTypes.carrier(field) == Carrier.PRIMITIVE_ARRAY
+                || field.type().conversion() instanceof ArrayConversion
                 || field.type().carrier() == Carrier.BYTE_ARRAY) {
             // Java compares arrays by identity, so nothing would ever be found.
             obstacle = "it is " + KafkaTypes.described(field);

@@ -67,8 +67,9 @@ final class NullabilityCheck implements MessageCheck {
                 ? field.type().name().withoutAnnotations().box().toString().replace("java.lang.", "")
                 : type;
         boolean isSchema = !field.anchor().place().isEmpty();
-        return " To make an unreleased field optional, also "
-                + (isSchema ? "wrap it in a nullable struct." : "change its type to Optional<" + boxed + ">.");
+        return isSchema
+                ? " To make an unreleased field optional, also wrap it in a nullable struct."
+                : " To allow null in an unreleased field, keep it and change the type to " + boxed + ".";
     }
 
     private static void warnOfDisjoint(FieldDeclaration field, Versions nullable, Diagnostics diagnostics) {
@@ -80,11 +81,13 @@ final class NullabilityCheck implements MessageCheck {
 
     /** Where types have no null unless they say so, a field that can be null has to say so. */
     private static void warnOfUnsaid(FieldDeclaration field, Diagnostics diagnostics) {
-        Versions nullable = Ranges.read(field.nullable()).orElse(Versions.NONE);
+        boolean isNullWhenEmpty = field.type().conversion().isNullWhenEmpty();
+        Versions nullable = Ranges.read(isNullWhenEmpty ? field.versions() : field.nullable())
+                .orElse(Versions.NONE);
         if (!nullable.isNone()
-                && KafkaTypes.canBeNull(field)
-                && !field.type().saysNullable()
-                && !field.type().isOptional()) {
+                && (isNullWhenEmpty
+                        || (KafkaTypes.canBeNull(field) && !field.type().isOptional()))
+                && !field.type().saysNullable()) {
             String type = KafkaTypes.named(field);
             // A type annotation goes before the simple name: Outer.@Nullable Inner.
             String remedy = type.endsWith("[]")
@@ -99,18 +102,26 @@ final class NullabilityCheck implements MessageCheck {
                 && !component.type().isOptional();
         boolean isNeverNull = component.type().isOptional()
                 || Ranges.read(component.nullable()).filter(Versions::isNone).isPresent();
-        if (component.type().carrier() != Carrier.NONE && isNeverNull) {
+        if (component.type().carrier() != Carrier.NONE
+                && isNeverNull
+                && !component.type().conversion().isNullWhenEmpty()) {
             diagnostics.report(
                     component.anchor(),
                     Problem.NULLABLE_IDLE,
                     component.component(),
-                    takesNullable && KafkaTypes.canBeNull(component) ? nullableAdvice(component) : "");
+                    takesNullable
+                                    && (KafkaTypes.canBeNull(component)
+                                            || component.type().isOptionalIfNullable())
+                            ? nullableAdvice(component)
+                            : "");
         }
     }
 
     private static String nullableAdvice(FieldDeclaration field) {
         // A tagged field has the same nullability in all its tagged versions.
-        String later = field.tag().written() ? "" : ", or start `nullable` in a new version";
+        String later = field.tag().written() || field.type().isOptionalIfNullable()
+                ? ""
+                : ", or start `nullable` in a new version";
         return later + ". Write `nullable = \"" + field.versions().value() + "\"` only if the field is unreleased";
     }
 }

@@ -21,7 +21,7 @@ public interface Conversion {
     /** Returns the type that is read and written. */
     TypeName wireType();
 
-    /** Emits an expression that converts {@code value}, which is not null. */
+    /** Emits an expression that converts {@code value}, which is null only if {@link #isNullWhenEmpty}. */
     CodeBlock toWire(CodeBlock value, CodeScope scope);
 
     /** Emits an expression that converts {@code wire}, which is null only for an {@linkplain #emptyText optional}. */
@@ -49,6 +49,11 @@ public interface Conversion {
     /** Returns the schema text of an empty optional, {@code "null"} or the {@code absent} value; empty for other types. */
     default Optional<String> emptyText() {
         return Optional.empty();
+    }
+
+    /** Returns whether the type is an {@linkplain #emptyText optional} whose empty value is null in Java. */
+    default boolean isNullWhenEmpty() {
+        return false;
     }
 
     /** Returns what the wire value means beyond its Kafka type. */

@@ -40,6 +40,25 @@ final class ElementLoops {
                 .build();
     }
 
+    /** Emits statements that convert the {@code source} of each index {@code i}, and return the wire array or list. */
+    static CodeBlock toWire(Conversion element, String size, CodeBlock source, CodeScope scope) {
+        boolean isPrimitive = element.wireType().isPrimitive();
+        return CodeBlock.builder()
+                .add(
+                        isPrimitive
+                                ? CodeBlock.of("$1T[] wire = new $1T[$2L];\n", element.wireType(), size)
+                                : newList(element.wireType(), "wire", size))
+                .add(indexed(
+                        size,
+                        "",
+                        CodeBlock.of("$T element =$W$L", element.javaType(), source),
+                        CodeBlock.of(
+                                isPrimitive ? "wire[i] = $L" : "wire.add($L)",
+                                element.toWire(CodeBlock.of("element"), scope))))
+                .addStatement("return wire")
+                .build();
+    }
+
     /** Returns a method name such as {@code statusListToWire}. */
     static String methodName(Conversion element, String suffix) {
         return (element.javaType().box() instanceof ClassName name ? name.simpleName() : "") + suffix;

@@ -21,7 +21,7 @@ public record EnumConversion(
         ClassName javaType,
         TypeName wireType,
         SortedMap<Integer, String> codes,
-        @Nullable String fallback) implements Conversion {
+        @Nullable String fallback) implements ConstantConversion {
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
@@ -41,9 +41,20 @@ public record EnumConversion(
     }
 
     @Override
-    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+    public CodeBlock find(CodeBlock wire, CodeScope scope) {
+        CodeBlock body = cases().addStatement("default -> null").add("$<};\n").build();
+        return CodeBlock.of("$N($L)", scope.method("find" + javaType.simpleName(), javaType, wireType, body), wire);
+    }
+
+    private CodeBlock.Builder cases() {
         CodeBlock.Builder body = CodeBlock.builder().add("return switch (value) {\n$>");
         codes.forEach((code, name) -> body.addStatement("case $L -> $T.$N", code, javaType, name));
+        return body;
+    }
+
+    @Override
+    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        CodeBlock.Builder body = cases();
         if (fallback == null) {
             body.addStatement(
                     "default -> throw new $T($S + value)",

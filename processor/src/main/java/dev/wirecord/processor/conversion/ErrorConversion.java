@@ -10,7 +10,7 @@ import dev.wirecord.schema.FieldSchema;
 import java.util.stream.Stream;
 
 /** {@code KafkaError} as int16. An unknown code reads as {@code UNKNOWN_SERVER_ERROR}, as in Kafka's clients. */
-public record ErrorConversion() implements Conversion {
+public record ErrorConversion() implements ConstantConversion {
 
     @Override
     public TypeName javaType() {
@@ -30,6 +30,11 @@ public record ErrorConversion() implements Conversion {
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("$1T.of($2L).orElse($1T.UNKNOWN_SERVER_ERROR)", KafkaError.class, wire);
+    }
+
+    @Override
+    public CodeBlock find(CodeBlock wire, CodeScope scope) {
+        return CodeBlock.of("$T.of($L).orElse(null)", KafkaError.class, wire);
     }
 
     @Override

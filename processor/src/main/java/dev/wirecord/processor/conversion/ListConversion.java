@@ -26,21 +26,7 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
         CodeBlock body = CodeBlock.builder()
                 .addStatement("$T elements = indexed(value)", javaType)
                 .addStatement("int size = elements.size()")
-                .add(
-                        isPrimitive()
-                                ? CodeBlock.of("$1T[] wire = new $1T[size];\n", element.wireType())
-                                : ElementLoops.newList(element.wireType(), "wire", "size"))
-                .add(ElementLoops.indexed(
-                        "size",
-                        "",
-                        CodeBlock.of(
-                                "$T element =$W$L",
-                                element.javaType(),
-                                ElementLoops.nonNull("elements.get(i)", "element")),
-                        CodeBlock.of(
-                                isPrimitive() ? "wire[i] = $L" : "wire.add($L)",
-                                element.toWire(CodeBlock.of("element"), scope))))
-                .addStatement("return wire")
+                .add(ElementLoops.toWire(element, "size", ElementLoops.nonNull("elements.get(i)", "element"), scope))
                 .build();
         return CodeBlock.of(
                 "$N($L)",

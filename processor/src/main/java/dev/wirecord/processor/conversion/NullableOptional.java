@@ -14,7 +14,7 @@ public record NullableOptional(TypeName javaType, Conversion inner) implements O
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        return CodeBlock.of("$L.isEmpty() ? null$W: $L", value, presentToWire(value, scope));
+        return CodeBlock.of("$L ? null$W: $L", isEmpty(value), presentToWire(value, scope));
     }
 
     @Override

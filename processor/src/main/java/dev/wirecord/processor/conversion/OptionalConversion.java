@@ -7,27 +7,48 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/** {@code Optional}, {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}. The default is always empty. */
+/**
+ * {@code Optional}, {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}, or a {@code nullable} component
+ * that has the bytes of its optional. The default is always empty.
+ */
 public sealed interface OptionalConversion extends Conversion
         permits NullableOptional, StructOptional, SentinelOptional {
 
     /** Returns the conversion of a present value. */
     Conversion inner();
 
+    @Override
+    default boolean isNullWhenEmpty() {
+        return Stream.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)
+                .noneMatch(type -> ClassName.get(type).equals(rawType()));
+    }
+
+    /** Emits the condition that a value is empty. */
+    default CodeBlock isEmpty(CodeBlock value) {
+        return CodeBlock.of(isNullWhenEmpty() ? "$L == null" : "$L.isEmpty()", value);
+    }
+
     /** Emits the wire value of an optional that is present. */
     default CodeBlock presentToWire(CodeBlock value, CodeScope scope) {
-        return inner().toWire(CodeBlock.of("$L.orElseThrow()", value), scope);
+        return inner().toWire(isNullWhenEmpty() ? value : CodeBlock.of("$L.orElseThrow()", value), scope);
     }
 
     /** Emits an optional that is empty if the condition holds, and otherwise has the converted wire value. */
     default CodeBlock emptyOr(CodeBlock isEmpty, CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$1L ? $2T.empty()$W: $2T.of($3L)", isEmpty, rawType(), inner().fromWire(wire, scope));
+        CodeBlock present = inner().fromWire(wire, scope);
+        return isNullWhenEmpty()
+                ? CodeBlock.of("$L ? null$W: $L", isEmpty, present)
+                : CodeBlock.of("$1L ? $2T.empty()$W: $2T.of($3L)", isEmpty, rawType(), present);
     }
 
     @Override
     default CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$T.empty()", rawType());
+        return isNullWhenEmpty() ? CodeBlock.of("null") : CodeBlock.of("$T.empty()", rawType());
     }
 
     private TypeName rawType() {

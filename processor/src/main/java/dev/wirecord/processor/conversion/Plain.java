@@ -1,8 +1,11 @@
 package dev.wirecord.processor.conversion;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
+import dev.wirecord.type.Uuids;
+import java.util.UUID;
 
 /** A type that is encoded as it is. In a synthetic struct, it keeps the logical type of a value that is already converted. */
 public record Plain(TypeName javaType, LogicalType logicalType) implements Conversion {
@@ -25,5 +28,20 @@ public record Plain(TypeName javaType, LogicalType logicalType) implements Conve
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
         return wire;
+    }
+
+    @Override
+    public String wireText(String text) {
+        if (!javaType.equals(ClassName.get(UUID.class))) {
+            return text;
+        }
+        if (text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            return Uuids.toBase64(UUID.fromString(text));
+        }
+        if (!text.matches("[\\w-]{22}")) {
+            throw new IllegalArgumentException(
+                    "a UUID is 32 hex digits with dashes, or 22 characters of URL-safe base64");
+        }
+        return text;
     }
 }

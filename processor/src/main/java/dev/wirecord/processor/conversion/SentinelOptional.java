@@ -22,7 +22,7 @@ public record SentinelOptional(TypeName javaType, Object absent, String absentTe
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
         CodeBlock body = CodeBlock.builder()
-                .beginControlFlow("if (value.isEmpty())")
+                .beginControlFlow("if ($L)", isEmpty(CodeBlock.of("value")))
                 .addStatement("return $L", scope.literal(absent))
                 .endControlFlow()
                 .addStatement("$T wire = $L", wireType(), presentToWire(CodeBlock.of("value"), scope))

@@ -11,7 +11,7 @@ public record StructOptional(TypeName javaType, ClassName wireType, Conversion i
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        return CodeBlock.of("$L.isEmpty() ? null$W: new $T($L)", value, wireType, presentToWire(value, scope));
+        return CodeBlock.of("$L ? null$W: new $T($L)", isEmpty(value), wireType, presentToWire(value, scope));
     }
 
     @Override

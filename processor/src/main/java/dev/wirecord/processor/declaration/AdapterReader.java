@@ -8,7 +8,6 @@ import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -19,58 +18,50 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
 
-/** Finds the methods of the adapter that a component names. It applies to the outermost types that its {@code toWire} takes. */
-final class AdapterReader {
-
-    private static final Set<String> CONTAINERS =
-            Set.of("java.util.List", "java.util.Set", "java.util.Map", "java.util.Optional");
+/** Finds the methods of a program's own adapter. It matches the types that its {@code toWire} takes. */
+final class AdapterReader implements Adapter {
 
     private final ReadContext context;
     private final Located<TypeMirror> adapter;
     private final TypeReader results;
+    private final List<ExecutableElement> methods;
+    private final boolean usesInherited;
 
     /**
      * Creates a reader.
      *
+     * @param component the type of the component that names the adapter
      * @param results reads the return type of {@code toWire}, to which the adapter does not apply again
      */
-    AdapterReader(ReadContext context, Located<TypeMirror> adapter, TypeReader results) {
+    AdapterReader(ReadContext context, Located<TypeMirror> adapter, TypeMirror component, TypeReader results) {
         this.context = context;
         this.adapter = adapter;
         this.results = results;
+        this.methods = staticMethods(adapter.value(), false);
+        // Inherited methods do not add to the adapter's own matches, which would change the bytes of released records.
+        this.usesInherited = Adapter.candidates(component)
+                .flatMap(type -> methods("toWire", type))
+                .noneMatch(this::isOwn);
     }
 
-    /** Returns whether the adapter applies anywhere in a component's type, and reports it if not. */
-    boolean requireMatch(TypeMirror type) {
-        List<TypeMirror> candidates = candidates(type).toList();
-        if (context.noteUnresolved(adapter.value()) || candidates.stream().anyMatch(context::noteUnresolved)) {
-            return false;
-        }
-        if (candidates.stream().anyMatch(this::matches)) {
-            return true;
-        }
+    @Override
+    public void reportNoMatch(TypeMirror type) {
+        List<TypeMirror> candidates = Adapter.candidates(type).toList();
         String wanted = TypeNames.simple(candidates.get(candidates.size() - 1));
         report(
                 "static toWire for " + TypeNames.simple(type),
                 "W toWire(" + wanted + " value)` and `static " + wanted + " fromWire(W wire)");
-        return false;
     }
 
-    private static Stream<TypeMirror> candidates(TypeMirror type) {
-        return CONTAINERS.contains(TypeNames.qualified(type))
-                ? Stream.concat(
-                        Stream.of(type),
-                        ((DeclaredType) type).getTypeArguments().stream().flatMap(AdapterReader::candidates))
-                : Stream.of(type);
+    @Override
+    public boolean matches(TypeMirror type) {
+        return toWire(type).isPresent();
     }
 
-    boolean matches(TypeMirror type) {
-        return method("toWire", type).isPresent();
-    }
-
-    JavaType read(TypeMirror type, TypeUse use) {
+    @Override
+    public JavaType read(TypeMirror type, TypeUse use) {
         TypeName name = TypeName.get(type);
-        ExecutableElement toWire = method("toWire", type).orElseThrow();
+        ExecutableElement toWire = toWire(type).orElseThrow();
         TypeMirror result = toWire.getReturnType();
         JavaType inner = results.readNested(result, use);
         if (!inner.isSupported()) {
@@ -82,7 +73,8 @@ final class AdapterReader {
             }
             return JavaType.unsupported(name, null);
         }
-        ExecutableElement fromWire = method("fromWire", result)
+        ExecutableElement fromWire = methods("fromWire", result)
+                .findFirst()
                 .filter(method -> isSame(method.getReturnType(), type))
                 .orElse(null);
         if (fromWire == null) {
@@ -93,11 +85,12 @@ final class AdapterReader {
         }
         List<TypeElement> named = classes(type).toList();
         named.forEach(each -> context.requireAccessible(each, adapter.anchor()));
-        context.requireAccessible(toWire, adapter.anchor());
-        context.requireAccessible(fromWire, adapter.anchor());
+        TypeElement adapterClass = (TypeElement) ((DeclaredType) adapter.value()).asElement();
+        context.requireAccessible(toWire, adapterClass, adapter.anchor());
+        context.requireAccessible(fromWire, adapterClass, adapter.anchor());
         boolean declaresExceptions =
                 !toWire.getThrownTypes().isEmpty() || !fromWire.getThrownTypes().isEmpty();
-        ClassName owner = ClassName.get((TypeElement) ((DeclaredType) adapter.value()).asElement());
+        ClassName owner = ClassName.get(adapterClass);
         return inner.convertedBy(new AdapterConversion(
                 owner,
                 name,
@@ -124,16 +117,34 @@ final class AdapterReader {
         };
     }
 
-    private Optional<ExecutableElement> method(String name, TypeMirror parameter) {
-        if (!(adapter.value() instanceof DeclaredType declared)) {
-            return Optional.empty();
+    /** Returns the static methods that a class declares, followed by those that it inherits, the nearest first. */
+    private List<ExecutableElement> staticMethods(TypeMirror type, boolean isInherited) {
+        if (context.noteUnresolved(type) || !(type instanceof DeclaredType declared)) {
+            return List.of();
         }
-        return ElementFilter.methodsIn(declared.asElement().getEnclosedElements()).stream()
-                .filter(method -> method.getSimpleName().contentEquals(name)
-                        && method.getModifiers().contains(Modifier.STATIC))
-                .filter(method -> method.getParameters().size() == 1
-                        && isSame(method.getParameters().get(0).asType(), parameter))
+        TypeElement owner = (TypeElement) declared.asElement();
+        Stream<ExecutableElement> own = ElementFilter.methodsIn(owner.getEnclosedElements()).stream()
+                .filter(method -> method.getModifiers().contains(Modifier.STATIC))
+                .filter(method -> !isInherited || !method.getModifiers().contains(Modifier.PRIVATE));
+        return Stream.concat(own, staticMethods(owner.getSuperclass(), true).stream())
+                .toList();
+    }
+
+    private boolean isOwn(ExecutableElement method) {
+        return ((DeclaredType) adapter.value()).asElement().equals(method.getEnclosingElement());
+    }
+
+    private Optional<ExecutableElement> toWire(TypeMirror type) {
+        return methods("toWire", type)
+                .filter(method -> usesInherited || isOwn(method))
                 .findFirst();
+    }
+
+    private Stream<ExecutableElement> methods(String name, TypeMirror parameter) {
+        return methods.stream()
+                .filter(method -> method.getSimpleName().contentEquals(name))
+                .filter(method -> method.getParameters().size() == 1
+                        && isSame(method.getParameters().get(0).asType(), parameter));
     }
 
     private static boolean isSame(TypeMirror one, TypeMirror other) {

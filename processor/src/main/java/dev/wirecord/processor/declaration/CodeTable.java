@@ -48,7 +48,11 @@ final class CodeTable<E extends Element> {
         } else if (!unknown.isPresent()) {
             reject(SourceAnchor.at(member), TypeProblem.CODE_MISSING, member.getSimpleName(), nextCode++);
         } else if (fallback != null) {
-            reject(unknown.anchor(), TypeProblem.FALLBACK_TWICE, fallback.getSimpleName(), nextCode++);
+            reject(
+                    unknown.anchor(),
+                    TypeProblem.FALLBACK_TWICE,
+                    fallback.getSimpleName(),
+                    "Replace this @KafkaUnknown with `@KafkaCode(" + nextCode++ + ")`");
         } else {
             fallback = member;
         }

@@ -1,14 +1,19 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.conversion.ListConversion;
 import dev.wirecord.processor.conversion.MapConversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.SetConversion;
+import dev.wirecord.processor.conversion.StructSetConversion;
 import dev.wirecord.processor.model.Carrier;
 import java.util.List;
 
-/** Maps lists, sets and maps to Kafka arrays, whose elements are neither arrays nor null. */
+/** Maps lists, arrays, sets and maps to Kafka arrays, whose elements are neither arrays nor null. */
 final class CollectionTypes {
 
     private CollectionTypes() {}
@@ -29,15 +34,24 @@ final class CollectionTypes {
         return array.convertedBy(new ListConversion(name, element.conversion()));
     }
 
+    static JavaType array(ArrayTypeName name, JavaType element) {
+        JavaType list = list(name, element);
+        return list.isSupported() ? list.convertedBy(new ArrayConversion(name, element.conversion())) : list;
+    }
+
     static JavaType set(TypeName name, JavaType element) {
         if (!element.isSupported()) {
             return element.within(name);
         }
+        if (element.carrier() == Carrier.STRUCT && isElement(element)) {
+            JavaType list = list(
+                    ParameterizedTypeName.get(
+                            ClassName.get(List.class), element.name().box()),
+                    element);
+            return list.convertedBy(new StructSetConversion(name, list.conversion()));
+        }
         if (!isKey(element)) {
-            String list = "List<" + TypeNames.simple(element.name().box()) + ">"
-                    + (isElement(element) ? "" : " with " + TypeHints.wrapInRecord(element));
-            return JavaType.unsupported(
-                    name, keyHint(element, list + ", because the elements of a Set must be scalars"));
+            return JavaType.unsupported(name, keyHint(element, TypeHints.wrapInRecord(element)));
         }
         return JavaType.list(name, element).convertedBy(new SetConversion(name, element.conversion()));
     }

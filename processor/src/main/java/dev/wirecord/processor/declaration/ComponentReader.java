@@ -4,6 +4,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Objects;
 import javax.lang.model.element.Element;
@@ -30,10 +31,14 @@ final class ComponentReader {
         String name = component.getSimpleName().toString();
         Element field = RecordElements.fieldBehind(component);
         AnnotationReader annotation = context.annotation(field, KafkaField.class);
-        Located<String> kafkaName = annotation.text("name", Character.toUpperCase(name.charAt(0)) + name.substring(1));
+        Located<String> kafkaName = annotation.text("name", TypeNames.fieldName(name));
         TypeUse use = new TypeUse(field, kafkaName.value(), annotation);
         JavaType read =
                 types.withAdapter(annotation, component.asType(), reader -> reader.read(component.asType(), use));
+        if (read.isOptionalIfNullable()
+                && !annotation.text("nullable", "none").value().equals("none")) {
+            read = types.optional(read.name(), read, use);
+        }
         // One compiler has the annotations of the type at the component, another at the field.
         JavaType type = read.named(Nullness.annotated(read.name(), List.of(component.asType(), field.asType())));
         checkAbsent(read, use);
@@ -69,7 +74,8 @@ final class ComponentReader {
     private void checkAbsent(JavaType type, TypeUse use) {
         if (type.isSupported() && use.isAbsentUnused()) {
             String advice = type.isFixedSize()
-                    ? "Declare it as Optional<" + TypeNames.simple(type.name().box()) + ">, or remove `absent`"
+                    ? "Declare it as Optional<" + TypeNames.simple(type.name().box()) + ">, "
+                            + (type.name().isPrimitive() ? "" : "add `nullable`, ") + "or remove `absent`"
                     : "Remove `absent`";
             context.report(
                     use.absent().anchor(),
@@ -85,15 +91,34 @@ final class ComponentReader {
         if (!type.isOptional()) {
             return written;
         }
-        return implied(
-                "nullable",
-                written,
-                type.isFixedSize() ? "none" : versions(annotation).value(),
-                use);
+        String versions = versions(annotation).value();
+        String onWire = type.isFixedSize() ? "none" : versions;
+        if (!type.conversion().isNullWhenEmpty()) {
+            return implied("nullable", written, onWire, use);
+        }
+        if (!covers(written.value(), versions)) {
+            context.report(written.anchor(), TypeProblem.NULLABLE_PARTIAL, use.component(), versions);
+        }
+        return new Located<>(onWire, written.anchor(), false);
+    }
+
+    private static boolean covers(String range, String other) {
+        try {
+            return Versions.parse(range).contains(Versions.parse(other));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private Located<String> defaultValue(AnnotationReader annotation, JavaType type, TypeUse use) {
         Located<String> written = annotation.text("defaultValue", null);
+        if (type.conversion().isNullWhenEmpty()) {
+            String empty = type.conversion().emptyText().orElseThrow();
+            if (written.written() && !List.of("null", empty).contains(written.value())) {
+                context.report(written.anchor(), TypeProblem.NULLABLE_DEFAULT, use.component());
+            }
+            return new Located<>(empty, written.anchor(), false);
+        }
         if (type.isOptional()) {
             return implied(
                     "defaultValue", written, type.conversion().emptyText().orElseThrow(), use);

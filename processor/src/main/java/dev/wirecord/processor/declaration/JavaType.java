@@ -1,6 +1,8 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.model.Carrier;
@@ -84,7 +86,7 @@ public record JavaType(
         return carrier != Carrier.NONE;
     }
 
-    /** Returns whether the type is an optional, or wraps one. */
+    /** Returns whether the type is an optional, wraps one, or is encoded as one. */
     public boolean isOptional() {
         return conversion.emptyText().isPresent();
     }
@@ -92,6 +94,15 @@ public record JavaType(
     /** Returns whether Kafka has no null for the wire type. */
     boolean isFixedSize() {
         return carrier == Carrier.VALUE && scalar.isFixedSize();
+    }
+
+    /** Returns whether a {@code nullable} component of this type is encoded as its optional. */
+    public boolean isOptionalIfNullable() {
+        LogicalType type = conversion.logicalType();
+        return !name.isPrimitive()
+                && !isOptional()
+                && !isArray()
+                && (isFixedSize() || type.kind() == Kind.ENUM || type.kind().isTimeStruct());
     }
 
     /** Whether the type says, with an annotation, that it may be null. */

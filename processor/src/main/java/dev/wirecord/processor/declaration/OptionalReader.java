@@ -53,9 +53,10 @@ final class OptionalReader {
             if (written.value().isEmpty()) {
                 throw new IllegalArgumentException("it is empty");
             }
-            boolean isCode = logicalType.kind() == Kind.ENUM
-                    || (logicalType.kind() == Kind.ERROR_CODE && written.value().matches("-?[0-9]+"));
-            String text = isCode ? written.value() : value.conversion().wireText(written.value());
+            boolean isWireValue = logicalType.kind() == Kind.ENUM
+                    || ((logicalType.kind() == Kind.ERROR_CODE || logicalType.kind() == Kind.TIME_NANOS)
+                            && written.value().matches("-?[0-9]+"));
+            String text = isWireValue ? written.value() : value.conversion().wireText(written.value());
             Object absent = DefaultValues.parse(scalar(value), text);
             if (absent instanceof Number code && logicalType.codes().containsKey(code.intValue())) {
                 throw new IllegalArgumentException(

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.Name;
+import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -88,29 +91,30 @@ final class ReadContext {
         return Optional.of(result);
     }
 
-    /** Reports a type or method that the codec, or the builder of the record with the field, cannot access. */
+    /** Reports a type that the codec, or the builder of the record with the field, cannot access. */
     void requireAccessible(Element element, SourceAnchor use) {
-        boolean isLocal = Stream.of(root, use.element())
-                .allMatch(user -> elements.getPackageOf(user).equals(elements.getPackageOf(element)));
         for (Element each = element;
                 each != null && each.getKind() != ElementKind.PACKAGE;
                 each = each.getEnclosingElement()) {
-            Set<Modifier> modifiers = each.getModifiers();
-            if (!isLocal && !modifiers.contains(Modifier.PUBLIC)) {
-                report(
-                        use,
-                        Problem.RECORD_OUT_OF_REACH,
-                        each.getSimpleName(),
-                        "not public in another package",
-                        "Make " + each.getSimpleName() + " public");
-            } else if (modifiers.contains(Modifier.PRIVATE)) {
-                report(
-                        use,
-                        Problem.RECORD_OUT_OF_REACH,
-                        each.getSimpleName(),
-                        "private",
-                        "Remove `private` from " + each.getSimpleName());
-            }
+            requireModifiers(each, use);
+        }
+    }
+
+    /** Reports a static method that cannot be called through {@code owner}, which may inherit it from a hidden class. */
+    void requireAccessible(ExecutableElement method, TypeElement owner, SourceAnchor use) {
+        requireModifiers(method, use);
+        requireAccessible(owner, use);
+    }
+
+    private void requireModifiers(Element element, SourceAnchor use) {
+        PackageElement home = elements.getPackageOf(element);
+        boolean isLocal = Stream.of(root, use.element())
+                .allMatch(user -> elements.getPackageOf(user).equals(home));
+        Name name = element.getSimpleName();
+        if (!isLocal && !element.getModifiers().contains(Modifier.PUBLIC)) {
+            report(use, Problem.RECORD_OUT_OF_REACH, name, "not public in another package", "Make " + name + " public");
+        } else if (element.getModifiers().contains(Modifier.PRIVATE)) {
+            report(use, Problem.RECORD_OUT_OF_REACH, name, "private", "Remove `private` from " + name);
         }
     }
 }

@@ -15,9 +15,6 @@ final class TypeHints {
     static String forType(TypeMirror type) {
         TypeName name = TypeName.get(type);
         String simple = TypeNames.simple(name);
-        if (name.isBoxedPrimitive() && !name.unbox().equals(TypeName.CHAR)) {
-            return name.unbox() + ", or Optional<" + simple + "> if it can be absent";
-        }
         if (type.getKind() == TypeKind.TYPEVAR) {
             return "a concrete type";
         }

@@ -1,6 +1,8 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
@@ -25,6 +27,15 @@ final class TypeNames {
     /** Returns the type as it is written with imports. */
     static String simple(TypeName name) {
         return name.toString().replaceAll("\\b[a-z]\\w*\\.", "");
+    }
+
+    /** Returns the schema name of a component: capitalized, and with each word of snake case capitalized. */
+    static String fieldName(String component) {
+        String joined = Stream.of(component.split("_", -1))
+                .filter(word -> !word.isEmpty())
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining());
+        return joined.isEmpty() ? component : joined;
     }
 
     /** Returns the nearest name that Kafka allows for a field: ASCII letters and digits, starting with a capital. */

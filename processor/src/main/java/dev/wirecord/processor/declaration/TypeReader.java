@@ -1,12 +1,18 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaValue;
+import dev.wirecord.processor.conversion.BoxedConversion;
+import dev.wirecord.processor.conversion.ConstantConversion;
 import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.ErrorConversion;
 import dev.wirecord.processor.conversion.FloatConversion;
+import dev.wirecord.processor.conversion.LocalTimeConversion;
+import dev.wirecord.processor.conversion.OpenEnumConversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.TimeConversion;
+import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
@@ -38,7 +44,7 @@ final class TypeReader {
     private final ReadContext context;
     private final SyntheticStructs synthetic;
     private final BiFunction<TypeElement, SourceAnchor, JavaType> records;
-    private final @Nullable AdapterReader adapter;
+    private final @Nullable Adapter adapter;
 
     /**
      * Creates a reader.
@@ -50,7 +56,7 @@ final class TypeReader {
             ReadContext context,
             SyntheticStructs synthetic,
             BiFunction<TypeElement, SourceAnchor, JavaType> records,
-            @Nullable AdapterReader adapter) {
+            @Nullable Adapter adapter) {
         this.context = context;
         this.synthetic = synthetic;
         this.records = records;
@@ -65,10 +71,17 @@ final class TypeReader {
         if (named.isEmpty()) {
             return reader.apply(plain);
         }
-        AdapterReader own = new AdapterReader(context, named.get(), plain);
-        return own.requireMatch(type)
-                ? reader.apply(new TypeReader(context, synthetic, records, own))
-                : JavaType.unsupported(TypeName.get(type), null);
+        Adapter own = BuiltInAdapter.of(context, named.get(), synthetic)
+                .orElseGet(() -> new AdapterReader(context, named.get(), type, plain));
+        boolean isResolved = !context.noteUnresolved(named.get().value())
+                && Adapter.candidates(type).noneMatch(context::noteUnresolved);
+        if (isResolved && Adapter.candidates(type).anyMatch(own::matches)) {
+            return reader.apply(new TypeReader(context, synthetic, records, own));
+        }
+        if (isResolved && !context.isUnresolved()) {
+            own.reportNoMatch(type);
+        }
+        return JavaType.unsupported(TypeName.get(type), null);
     }
 
     /** Reads the type of a component. */
@@ -79,6 +92,11 @@ final class TypeReader {
         }
         if (adapter != null && adapter.matches(type)) {
             return adapter.read(type, use);
+        }
+        if (name.isBoxedPrimitive()) {
+            return primitive(name.unbox())
+                    .map(value -> value.convertedBy(new BoxedConversion(name, value.conversion())))
+                    .orElseGet(() -> unsupported(type));
         }
         return switch (type.getKind()) {
             case ARRAY -> array((ArrayType) type, use);
@@ -106,9 +124,12 @@ final class TypeReader {
         return PRIMITIVES.containsKey(name) ? Optional.of(scalar(new Plain(name))) : Optional.empty();
     }
 
-    /** Returns the type for a conversion whose wire type is a primitive. */
+    /** Returns the type for a conversion whose wire type is a primitive or a string. */
     static JavaType scalar(Conversion conversion) {
-        return JavaType.of(conversion.wireType(), Carrier.VALUE, PRIMITIVES.get(conversion.wireType()))
+        return JavaType.of(
+                        conversion.wireType(),
+                        Carrier.VALUE,
+                        PRIMITIVES.getOrDefault(conversion.wireType(), ScalarType.STRING))
                 .convertedBy(conversion);
     }
 
@@ -122,13 +143,12 @@ final class TypeReader {
         if (element != null) {
             return JavaType.of(name, Carrier.PRIMITIVE_ARRAY, element);
         }
-        JavaType asList = CollectionTypes.list(name, readNested(type.getComponentType(), use));
-        return asList.unresolved()
-                ? asList
-                : JavaType.unsupported(
-                        name,
-                        "List<" + TypeNames.simple(component.box()) + ">"
-                                + (asList.hint() == null ? "" : " with " + asList.hint()));
+        return CollectionTypes.array((ArrayTypeName) name, readNested(type.getComponentType(), use));
+    }
+
+    /** Returns whether an array has a Kafka type of its own, so that its elements are not converted. */
+    static boolean isEncodedAsIs(ArrayType type) {
+        return PRIMITIVES.containsKey(TypeName.get(type.getComponentType()));
     }
 
     private JavaType declared(DeclaredType type, TypeUse use) {
@@ -143,6 +163,11 @@ final class TypeReader {
             case "java.time.Instant" -> scalar(TimeConversion.INSTANT);
             case "java.time.Duration" -> scalar(TimeConversion.DURATION);
             case "java.time.LocalDate" -> scalar(TimeConversion.DATE);
+            case "java.time.LocalTime" -> scalar(new LocalTimeConversion());
+            case "java.time.LocalDateTime" -> TimeStructs.read(Form.LOCAL, use, synthetic);
+            case "java.time.OffsetDateTime" -> TimeStructs.read(Form.OFFSET, use, synthetic);
+            case "java.time.ZonedDateTime" -> TimeStructs.read(Form.ZONED, use, synthetic);
+            case "dev.wirecord.type.OpenEnum" -> openEnum(type, use);
             case "java.math.BigDecimal" -> synthetic.decimal(use);
             case "java.util.OptionalInt" -> optional(name, scalar(new Plain(TypeName.INT)), use);
             case "java.util.OptionalLong" -> optional(name, scalar(new Plain(TypeName.LONG)), use);
@@ -171,7 +196,23 @@ final class TypeReader {
                 : reader.apply(readNested(type.getTypeArguments().get(0), use));
     }
 
-    private JavaType optional(TypeName name, JavaType value, TypeUse use) {
+    private JavaType openEnum(DeclaredType type, TypeUse use) {
+        TypeName name = TypeName.get(type);
+        if (type.getTypeArguments().isEmpty()) {
+            return JavaType.unsupported(name, "OpenEnum with an enum as its type argument");
+        }
+        // An adapter has no mapping for unknown values, so it does not apply.
+        JavaType value = new TypeReader(context, synthetic, records, null)
+                .read(type.getTypeArguments().get(0), use);
+        if (value.conversion() instanceof ConstantConversion constants) {
+            return value.convertedBy(new OpenEnumConversion(name, constants));
+        }
+        return value.isSupported()
+                ? JavaType.unsupported(name, "OpenEnum with an enum as its type argument")
+                : value.within(name);
+    }
+
+    JavaType optional(TypeName name, JavaType value, TypeUse use) {
         return new OptionalReader(context, synthetic, use).read(name, value);
     }
 

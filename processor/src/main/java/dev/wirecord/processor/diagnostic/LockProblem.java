@@ -17,6 +17,12 @@ public enum LockProblem implements ProblemType {
             "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it."),
     LOCK_CODE_NEW(
             "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock."),
+    LOCK_NAME_REMOVED(
+            "Constant %s of %s is locked, but was renamed or removed. Restore it, because peers and stored data have its name."),
+    LOCK_NAME_NEW(
+            "Constant %s of %s is new, but %s. %s. Or, if all readers will be upgraded before it is written, add the line `\"%1$s\"` to the names of %5$s in the wire lock."),
+    LOCK_SET_ELEMENT(
+            "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s."),
     LOCK_UNREADABLE(
             "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(

@@ -26,7 +26,8 @@ public enum Problem implements ProblemType {
     PROVIDER_PACKAGE("%s is in no package, and the provider %s is in one, so it cannot list the record. "
             + "Write `package` and a name above the record, or `-Awirecord.provider=%s`."),
 
-    STRUCT_CYCLE("%s contains itself through %s, and Kafka's schemas have no recursion. Remove the component."),
+    STRUCT_CYCLE(
+            "%s contains itself through %s, and Kafka's schemas have no recursion. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth."),
     STRUCT_NAME("\"%s\" is not a name that Kafka has for structs. Write `%s`."),
     STRUCT_NAME_TAKEN("%s and %s are both named %s in this message, capitals aside. %s."),
     STRUCT_VERSIONS("%s exists in versions %s, and this field needs it in %s. Write `versions = \"%s\"` on the struct. "

@@ -3,7 +3,8 @@ package dev.wirecord.processor.diagnostic;
 /** The errors of enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
 public enum TypeProblem implements ProblemType {
     ENUM_WITHOUT_CODES(
-            "Enum %s has no codes, and ordinals change when constants move. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or `adapter = ...` on the field if you cannot change it."),
+            "@KafkaEnum sets the width of codes, but %s has none. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or remove @KafkaEnum to encode their names."),
+    ENUM_EMPTY("Enum %s has no constant that can be written. Add one without @KafkaUnknown."),
     ENUM_WIDTH("An enum cannot be encoded as %s. Write `type = byte.class`, `short.class` or `int.class`."),
     CODE_MISSING("%s has no code. Write `@KafkaCode(%s)`."),
     CODE_TAKEN("Code %s is already used by %s. Write `@KafkaCode(%s)` on the newer of the two."),
@@ -11,7 +12,7 @@ public enum TypeProblem implements ProblemType {
             "Code %s does not fit an %s. Use a code from %s to %s or, if the enum is not released yet, write `@KafkaEnum(type = %s.class)` on it."),
     CODE_GAP(
             "The codes of %s must run from 0 without gaps, but %s is missing. Restore the record that had it or, if no such record was released, write `@KafkaCode(%2$s)` here."),
-    FALLBACK_TWICE("%s is already the fallback for unknown codes. Replace this @KafkaUnknown with `@KafkaCode(%s)`."),
+    FALLBACK_TWICE("%s is already the fallback for unknown codes. %s."),
     FALLBACK_WITH_CODE(
             "%s has a code, so an unknown value would be written back as that code. Move @KafkaUnknown to a new %s without @KafkaCode."),
     FALLBACK_SHAPE("The fallback %s must keep the unknown case. Declare it as `record %1$s(TaggedFields fields)`."),
@@ -20,9 +21,16 @@ public enum TypeProblem implements ProblemType {
     VALUE_SHAPE("@KafkaValue record %s %s. %s."),
     OPTIONAL_ATTRIBUTE(
             "%s is optional, so it can be empty in all of its versions and is empty by default. Remove `%s` or, if the field was released with it, keep the type that it had."),
-    ABSENT_TYPE("`absent` applies to an optional number, boolean, UUID, enum or time, but %s is %s. %s."),
+    NULLABLE_PARTIAL(
+            "%s is encoded as an optional, so `nullable` must cover all of its versions. Add a new nullable field or, if this one is unreleased, write `nullable = \"%s\"`."),
+    NULLABLE_DEFAULT(
+            "%s is nullable, so its default is null. Remove `defaultValue` or, if the field was released with it, remove `nullable`."),
+    ABSENT_TYPE(
+            "`absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but %s is %s. %s."),
     ABSENT_VALUE("\"%s\" cannot stand for an empty %s: %s. Write a wire value that no present value has."),
     ADAPTER_METHOD("Adapter %s has no %s. Declare `static %s` in it."),
+    ADAPTER_TARGET(
+            "%s applies to %s, but the component is %s. Remove `adapter`, or move it to the component that has that type."),
     DEFAULT_MISSING("%s can be absent on the wire, but has no default: %s. %s."),
     RETIRED_UNTAGGED("Only tagged fields can be retired, but %s %s. %s."),
     MISPLACED_ANNOTATION("@%s applies only to %s. Move it there, or remove it.");

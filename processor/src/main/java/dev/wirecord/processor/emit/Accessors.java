@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.conversion.CodeScope;
 import dev.wirecord.processor.conversion.OptionalConversion;
 import dev.wirecord.processor.conversion.UserConversion;
@@ -100,7 +101,9 @@ final class Accessors {
     private CodeBlock converting(FieldModel field, CodeBlock converted) {
         return HelperMethods.guarded(
                 HelperMethods.returning(
-                        canBeNull(field) ? CodeBlock.of("value == null ? null$W: $L", converted) : converted),
+                        canBeNull(field) && !field.conversion().isNullWhenEmpty()
+                                ? CodeBlock.of("value == null ? null$W: $L", converted)
+                                : converted),
                 CodeBlock.of(
                         "throw $T.rejected($S, $S, e)",
                         CodeScope.CONVERSIONS,
@@ -114,11 +117,16 @@ final class Accessors {
 
     /** Returns the condition that a component's wire value is the field's default. */
     CodeBlock isDefault(FieldModel field, CodeBlock value) {
-        if (!field.isConverted() || field.isJavaNullByDefault()) {
+        if (field.isJavaNullByDefault()) {
+            return CodeBlock.of("$L == null", value);
+        }
+        if (!field.isConverted()) {
             return Defaults.isDefault(field, value);
         }
         CodeBlock matches;
-        if (field.conversion() instanceof OptionalConversion
+        if (field.conversion() instanceof ArrayConversion) {
+            matches = CodeBlock.of("$L.length == 0", value);
+        } else if (field.conversion() instanceof OptionalConversion
                 || (field.isArray() && !(field.conversion() instanceof UserConversion))) {
             matches = CodeBlock.of("$L.isEmpty()", value);
         } else {

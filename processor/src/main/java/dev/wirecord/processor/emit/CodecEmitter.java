@@ -193,7 +193,7 @@ public final class CodecEmitter {
         if (arrays.existOf(struct)) {
             reading.add(0, reads.array(struct));
         }
-        arrays.areCompact(struct).forEach(compact -> writing.add(0, writes.array(struct, compact)));
+        arrays.forms(struct).forEach(form -> writing.add(0, writes.array(struct, form)));
         reading.addAll(writing);
         return reading;
     }

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -47,6 +48,8 @@ final class ComponentClasses {
         // What is left, primitives and arrays of them, has no class file to resolve.
         if (type instanceof ParameterizedTypeName list) {
             classes.add(list.rawType());
+        } else if (type instanceof ArrayTypeName array) {
+            add(array.componentType());
         } else if (type instanceof ClassName name) {
             classes.add(name);
         }

@@ -3,6 +3,8 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.ArrayConversion;
+import dev.wirecord.processor.conversion.BoxedConversion;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -137,7 +139,9 @@ final class RepresentableEmitter {
     }
 
     private static CodeBlock notInVersion(FieldModel field) {
-        if (field.isConverted() && !field.isJavaNullByDefault() && !BuilderDefaults.isLazy(field)) {
+        boolean isNamedBySchema = field.conversion() instanceof ArrayConversion
+                || (field.isJavaNullByDefault() && field.schema().isNullByDefault());
+        if (field.isConverted() && !isNamedBySchema && !BuilderDefaults.isLazy(field)) {
             // The runtime names the default from the schema, which has only the wire value.
             CodeBlock value = field.conversion()
                     .defaultValue(field.schema(), Defaults.value(field), new HelperMethods(List.of()));
@@ -146,7 +150,7 @@ final class RepresentableEmitter {
                     RuntimeNames.UNSUPPORTED_VERSION,
                     field.component(),
                     field.schema().versions(),
-                    value.toString().replaceFirst("^([a-z]\\w*\\.)+", ""));
+                    value.toString().replaceAll("(^|(?<=\\())([a-z]\\w*\\.)+", ""));
         }
         return CodeBlock.of(
                 "$T.fieldNotInVersion($S, $S)",
@@ -160,6 +164,13 @@ final class RepresentableEmitter {
         if (field.isPrimitive()) {
             return;
         }
+        if (field.conversion() instanceof BoxedConversion) {
+            refuse(
+                    body,
+                    version -> schema.isPresent(version) ? CodeBlock.of("$L == null", value) : CodeBlock.of(""),
+                    CodeBlock.of("$T.notNullable($S)", RuntimeNames.INVALID_VALUE, field.component()));
+            return;
+        }
         if (field.javaNullable().isNone()) {
             CodeBlock check = CodeBlock.builder()
                     .addStatement("requireNonNull($L, $S)", value, field.component())
@@ -170,7 +181,7 @@ final class RepresentableEmitter {
         }
         refuse(
                 body,
-                version -> schema.isPresent(version) && !schema.isNullable(version)
+                version -> schema.isPresent(version) && !field.javaNullable().contains(version)
                         ? CodeBlock.of("$L == null", value)
                         : CodeBlock.of(""),
                 CodeBlock.of(

@@ -36,11 +36,20 @@ final class StructArrays {
         return existOf(struct) && fields(struct).stream().allMatch(FieldModel::isArray);
     }
 
-    /** Whether their lengths are compact: true, false, or both, as the structs that have the arrays may differ. */
-    List<Boolean> areCompact(StructModel struct) {
+    /**
+     * A way to write an array.
+     *
+     * @param compact whether its length is compact, which depends on the struct that has it
+     * @param sorted whether it is a set
+     */
+    record Form(boolean compact, boolean sorted) {}
+
+    /** Returns the forms that arrays of the struct have. */
+    List<Form> forms(StructModel struct) {
         return message.structs().stream()
-                .filter(owner -> fields(owner, struct).anyMatch(FieldModel::isArray))
-                .map(span::isFlexible)
+                .flatMap(owner -> fields(owner, struct)
+                        .filter(FieldModel::isArray)
+                        .map(field -> new Form(span.isFlexible(owner), field.isStructSet())))
                 .distinct()
                 .toList();
     }

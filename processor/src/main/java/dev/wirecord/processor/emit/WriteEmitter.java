@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.emit.StructArrays.Form;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -74,19 +75,30 @@ final class WriteEmitter {
         return AT;
     }
 
-    /** The method that writes an array of structs, its length included, which is compact or not. */
-    MethodSpec array(StructModel struct, boolean compact) {
+    /** The method that writes an array of structs, its length included. */
+    MethodSpec array(StructModel struct, Form form) {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
         limitEmptyElements(struct, body);
+        // The variable of the struct is the only other name in the method that a program chooses.
+        String suffix = names.variable(struct).startsWith("set") ? "_" : "";
+        String start = "setStart" + suffix;
+        String bounds = "setBounds" + suffix;
+        if (form.sorted()) {
+            body.statement("int $N = at", start);
+            body.statement("int[] $N = new int[elements.size() + 1]", bounds);
+        }
         put(
                 body,
                 CodeBlock.of(
                         "out.put$LLength(at, $Lelements.size())",
-                        Encodings.prefix(compact, false),
+                        Encodings.prefix(form.compact(), false),
                         arrays.areNullable(struct) ? "array == null ? -1 : " : ""));
         body.begin("for (int i = 0; i < elements.size(); i++)");
+        if (form.sorted()) {
+            body.statement("$N[i] = at", bounds);
+        }
         if (arrays.areAllOf(struct)) {
             body.statement("$T $N = elements.get(i)", struct.className(), names.variable(struct));
             put(body, fields(struct, body));
@@ -94,8 +106,16 @@ final class WriteEmitter {
             put(body, body.call(names.write(struct, span), "out", "at", "elements.get(i)"));
         }
         body.end();
+        if (form.sorted()) {
+            body.statement("$N[elements.size()] = at", bounds);
+            body.statement("$T.sortDistinct(out, $N, $N)", RuntimeNames.ARRAY_WRITER, start, bounds);
+        }
         body.statement("return at");
-        return method(body, names.writeArray(struct, span, compact), list, "array");
+        return method(body, arrayMethod(struct, form), list, "array");
+    }
+
+    private String arrayMethod(StructModel struct, Form form) {
+        return names.writeArray(struct, span, form.compact()) + (form.sorted() ? "Sorted" : "");
     }
 
     /** Rejects more elements without bytes than a reader accepts. */
@@ -173,7 +193,12 @@ final class WriteEmitter {
         if (field.isArray()) {
             return field.struct() != null
                     ? statement(
-                            "at = $L", body.call(names.writeArray(field.struct(), span, compact), "out", "at", value))
+                            "at = $L",
+                            body.call(
+                                    arrayMethod(field.struct(), new Form(compact, field.isStructSet())),
+                                    "out",
+                                    "at",
+                                    value))
                     : array(field, value, compact);
         }
         return switch (field.carrier()) {

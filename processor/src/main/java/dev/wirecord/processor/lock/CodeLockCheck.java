@@ -1,12 +1,16 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.Versions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/** Compares the codes of an enum or a sealed interface with the locked ones. */
+/** Compares the codes or names of an enum or a sealed interface with the locked ones. */
 final class CodeLockCheck {
 
     private final LockAdvice advice;
@@ -41,27 +45,61 @@ final class CodeLockCheck {
                 checkNew(site, code, name);
             }
         });
-        return isKept;
+        return checkNames(site) && isKept;
     }
 
-    /** Checks all locked versions, because a code has no versions of its own and can be written in any of them. */
-    private void checkNew(FieldSite site, int code, String name) {
-        Versions fallback = site.pair().locked().meaning().fallback();
-        if (fallback.contains(site.versions()) && !site.isMapKey()) {
-            return;
+    private boolean checkNames(FieldSite site) {
+        Set<String> locked = site.pair().locked().meaning().names();
+        Set<String> now = site.pair().now().meaning().names();
+        List<String> removed =
+                locked.stream().filter(name -> !now.contains(name)).toList();
+        removed.forEach(name -> diagnostics.report(site.anchor(), LockProblem.LOCK_NAME_REMOVED, name, site.label()));
+        // A renamed constant is one error, not two.
+        if (removed.isEmpty()) {
+            now.stream()
+                    .filter(name -> !locked.contains(name))
+                    .forEach(name -> whyRejected(site)
+                            .ifPresent(reason -> diagnostics.report(
+                                    site.anchor(),
+                                    LockProblem.LOCK_NAME_NEW,
+                                    name,
+                                    site.label(),
+                                    reason,
+                                    advice.addCode(site, "name"),
+                                    site.path())));
         }
-        String reason = site.isMapKey()
-                ? "released readers reject it: even with a @KafkaUnknown fallback, two unknown codes in one Map are a duplicate key"
-                : "versions " + site.versions().subtract(fallback).orElse(site.versions())
-                        + " were locked without a @KafkaUnknown fallback, so their readers reject it";
-        diagnostics.report(
-                site.anchor(),
-                LockProblem.LOCK_CODE_NEW,
-                code,
-                name,
-                site.label(),
-                reason,
-                advice.addCode(site),
-                site.path());
+        return removed.isEmpty();
+    }
+
+    private void checkNew(FieldSite site, int code, String name) {
+        whyRejected(site)
+                .ifPresent(reason -> diagnostics.report(
+                        site.anchor(),
+                        LockProblem.LOCK_CODE_NEW,
+                        code,
+                        name,
+                        site.label(),
+                        reason,
+                        advice.addCode(site, "code"),
+                        site.path()));
+    }
+
+    /** Checks all locked versions, because a constant has no versions of its own and can be written in any of them. */
+    private static Optional<String> whyRejected(FieldSite site) {
+        Versions fallback = site.pair().locked().meaning().fallback();
+        boolean isPreserved =
+                site.pair().declaration().type().conversion().logicalType().unknown() == Unknown.PRESERVED;
+        if (!isPreserved && site.isMapKey()) {
+            return Optional.of(
+                    "released readers reject it: even with a @KafkaUnknown fallback, two unknown codes in one Map are a duplicate key");
+        }
+        if (!isPreserved && site.scope().set() != null) {
+            return Optional.of(
+                    "released readers reject it: even with a @KafkaUnknown fallback, it can make two elements of a Set equal");
+        }
+        return fallback.contains(site.versions())
+                ? Optional.empty()
+                : Optional.of("versions " + site.versions().subtract(fallback).orElse(site.versions())
+                        + " were locked without a @KafkaUnknown fallback, so their readers reject it");
     }
 }

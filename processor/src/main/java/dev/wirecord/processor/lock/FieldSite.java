@@ -57,6 +57,7 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
                 versions(),
                 retired,
                 usesDefault() && !pair.locked().isEmptyByDefault(),
-                pair.declaration().struct().synthetic() ? this : null);
+                pair.declaration().struct().synthetic() ? this : null,
+                pair.locked().meaning().isStructSet() ? this : scope.set());
     }
 }

@@ -20,6 +20,9 @@ record LockAdvice(Versions locked, Versions declared) {
                     ? "to retire its tag, move the component unchanged into a nested `@KafkaRetired record Retired(...) {}`"
                     : "the versions in which it is not tagged still need it";
         }
+        if (!hasDefault(field) && !field.meaning().names().isEmpty()) {
+            return "to retire it, give it a `defaultValue` and write " + end(field) + raise();
+        }
         if (!hasDefault(field)) {
             return field.meaning().kind() == Kind.ENUM
                     ? "to retire it, make it an Optional with `absent = \"0\"` and " + end(field) + raise()
@@ -59,15 +62,15 @@ record LockAdvice(Versions locked, Versions declared) {
         return replace(subject, component.pair().locked(), component.scope().versions());
     }
 
-    /** Advises on a code that released readers would reject. */
-    String addCode(FieldSite site) {
+    /** Advises on a code or name, as {@code noun} says, that released readers would reject. */
+    String addCode(FieldSite site, String noun) {
         FieldSite component = site.component();
         LockedField field = component.pair().locked();
-        String keep = "Give " + component.label() + " a type with only the locked codes";
+        String keep = "Give " + component.label() + " a type with only the locked " + noun + "s";
         if (hasEnded(field, component.scope().versions())) {
             return keep;
         }
-        return keep + ", and use the new code in a new Optional field with "
+        return keep + ", and use the new " + noun + " in a new Optional field with "
                 + (field.hasTag()
                         ? versions(field.tagged().isNone() ? next() : field.tagged()) + " and the next unused tag"
                         : versions(next()) + raise());
@@ -75,9 +78,17 @@ record LockAdvice(Versions locked, Versions declared) {
 
     /** Advises on a changed nullable range, which must cover all of a field's tagged versions or none. */
     String changeNullable(LockedField field, Versions around) {
-        return field.nullable().isNone() && !field.hasTag() && !hasEnded(field, around)
+        // An enum or a time is nullable in all of its versions or in none.
+        boolean isAllOrNone =
+                field.meaning().kind() == Kind.ENUM || field.meaning().kind().isTimeStruct();
+        return field.nullable().isNone() && !isAllOrNone && !field.hasTag() && !hasEnded(field, around)
                 ? "to allow null, write `nullable = \"" + next() + "\"`" + raise()
                 : replace("it", field, around);
+    }
+
+    /** Advises on a new field in the elements of a set. */
+    String addToSetElement() {
+        return "Write " + versions(next()) + " without `ignorable`" + raise();
     }
 
     /** Advises on making the message flexible. */

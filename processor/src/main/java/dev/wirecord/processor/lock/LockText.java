@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,9 +44,11 @@ final class LockText {
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
             + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
-            + "(?: as (?<kind>[a-z-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
+            + "(?<set> set)?(?: as (?<kind>[a-z-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
     private static final Pattern CODE = Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)");
+
+    private static final Pattern NAME = Pattern.compile("( +)\"([\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)\"");
 
     private final List<String> lines;
     private int next;
@@ -123,7 +127,13 @@ final class LockText {
                 nullable,
                 flexible,
                 parts.group("default") == null ? "" : parts.group("default"),
-                new LockedMeaning(kind, codes(kind, indent + 2), fallback, absent),
+                new LockedMeaning(
+                        kind,
+                        codes(kind, indent + 2),
+                        names(kind, indent + 2),
+                        fallback,
+                        absent,
+                        parts.group("set") != null),
                 fields(indent + 2));
     }
 
@@ -149,6 +159,23 @@ final class LockText {
             }
         }
         return codes;
+    }
+
+    private SortedSet<String> names(Kind kind, int indent) throws LockFault {
+        SortedSet<String> names = new TreeSet<>();
+        for (; next < lines.size(); next++) {
+            Matcher parts = NAME.matcher(lines.get(next));
+            if (!parts.matches()) {
+                break;
+            }
+            if (parts.group(1).length() != indent || kind != Kind.ENUM) {
+                throw unreadable();
+            }
+            if (!names.add(parts.group(2))) {
+                throw new LockFault(LockProblem.LOCK_TWICE, next + 1, parts.group(2));
+            }
+        }
+        return names;
     }
 
     private Versions range(String text) throws LockFault {
@@ -189,6 +216,7 @@ final class LockText {
         for (LockedField field : fields) {
             text.append(indent).append(line(field)).append('\n');
             field.meaning().codes().forEach((code, name) -> text.append(indent + "  " + code + " = " + name + "\n"));
+            field.meaning().names().forEach(name -> text.append(indent + "  \"" + name + "\"\n"));
             print(field.fields(), indent + "  ", text);
         }
     }
@@ -203,6 +231,7 @@ final class LockText {
         line.append(field.nullable().isNone() ? "" : " nullable " + field.nullable());
         line.append(field.flexible() == null ? "" : " flexible " + field.flexible());
         LockedMeaning meaning = field.meaning();
+        line.append(meaning.isStructSet() ? " set" : "");
         line.append(meaning.kind() == Kind.PLAIN ? "" : " as " + meaning.kind().keyword());
         line.append(meaning.fallback().isNone() ? "" : " fallback " + meaning.fallback());
         line.append(meaning.absent().isEmpty() ? "" : " absent " + meaning.absent());

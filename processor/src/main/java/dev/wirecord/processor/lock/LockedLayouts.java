@@ -30,7 +30,7 @@ final class LockedLayouts {
                 api(schema),
                 schema.versions(),
                 schema.flexible(),
-                fields(message.body(), schema.flexible()));
+                fields(message.body(), schema.flexible(), /* inSet= */ false));
     }
 
     /** Formats the message type and the API key, if there is one. */
@@ -45,13 +45,13 @@ final class LockedLayouts {
                 message.record(), message.api(), versions, flexible, LockedField.within(message.fields(), versions));
     }
 
-    private static List<LockedField> fields(StructModel struct, Versions flexible) {
+    private static List<LockedField> fields(StructModel struct, Versions flexible, boolean inSet) {
         return struct.schemaFields().stream()
-                .map(field -> field(field, struct, flexible))
+                .map(field -> field(field, struct, flexible, inSet))
                 .toList();
     }
 
-    private static LockedField field(FieldModel field, StructModel owner, Versions flexible) {
+    private static LockedField field(FieldModel field, StructModel owner, Versions flexible, boolean inSet) {
         FieldSchema schema = field.schema();
         String element = field.struct() == null ? field.scalar().kafkaName() : "struct";
         return new LockedField(
@@ -63,11 +63,11 @@ final class LockedLayouts {
                 schema.nullable(),
                 field.struct() == null ? schema.flexible() : override(field.struct(), flexible),
                 defaultText(field),
-                meaning(field, owner),
-                field.struct() == null ? List.of() : fields(field.struct(), flexible));
+                meaning(field, owner, inSet),
+                field.struct() == null ? List.of() : fields(field.struct(), flexible, inSet || field.isStructSet()));
     }
 
-    private static LockedMeaning meaning(FieldModel field, StructModel owner) {
+    private static LockedMeaning meaning(FieldModel field, StructModel owner, boolean inSet) {
         LogicalType meaning = field.conversion().logicalType();
         SortedMap<Integer, String> codes = new TreeMap<>(meaning.codes());
         if (meaning.kind() == Kind.UNION) {
@@ -78,13 +78,17 @@ final class LockedLayouts {
                     ? name
                     : field.struct().fields().get(code).struct().className().canonicalName());
         }
-        // A Map rejects two unknown codes as a duplicate key, so its fallback does not count.
-        boolean isMapKey = owner.synthetic() && field.schema().mapKey();
+        // A fallback constant makes unknown values equal, which a Map key or a Set of structs rejects as a duplicate.
+        boolean isDistinct = inSet || (owner.synthetic() && field.schema().mapKey());
+        boolean acceptsUnknown = !(meaning.codes().isEmpty() && meaning.names().isEmpty())
+                && (meaning.unknown() == Unknown.PRESERVED || (meaning.unknown() == Unknown.REPLACED && !isDistinct));
         return new LockedMeaning(
                 LockedMeaning.isRecorded(meaning.kind()) ? meaning.kind() : Kind.PLAIN,
                 codes,
-                meaning.unknown() != Unknown.REJECTED && !isMapKey ? Versions.ALL : Versions.NONE,
-                meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
+                meaning.names(),
+                acceptsUnknown ? Versions.ALL : Versions.NONE,
+                meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())),
+                field.isStructSet());
     }
 
     /** None for a struct that stays as it was before the message became flexible, and otherwise null. */

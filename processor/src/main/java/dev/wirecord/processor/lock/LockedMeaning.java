@@ -3,34 +3,67 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.Versions;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * What the values of a locked field mean beyond their Kafka type.
  *
  * @param kind what the value is, including its time unit
  * @param codes the names of enum constants or sealed cases, by code
+ * @param names the constants of an enum that is encoded by name
  * @param fallback the versions in which all released readers accept unknown codes
  * @param absent the value that stands for an empty optional; empty if there is none
+ * @param isStructSet whether a released reader holds the structs of the array in a set
  */
-record LockedMeaning(Kind kind, SortedMap<Integer, String> codes, Versions fallback, String absent) {
+record LockedMeaning(
+        Kind kind,
+        SortedMap<Integer, String> codes,
+        SortedSet<String> names,
+        Versions fallback,
+        String absent,
+        boolean isStructSet) {
 
     /** Returns whether the lock records a kind. The others follow from the layout, or share their values with it. */
     static boolean isRecorded(Kind kind) {
         return switch (kind) {
             case PLAIN, FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
-            case ENUM, UNION, ERROR_CODE, EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS -> true;
+            case ENUM,
+                    UNION,
+                    ERROR_CODE,
+                    EPOCH_MILLIS,
+                    DURATION_MILLIS,
+                    EPOCH_DAYS,
+                    TIME_NANOS,
+                    INSTANT,
+                    LOCAL_DATE_TIME,
+                    OFFSET_DATE_TIME,
+                    ZONED_DATE_TIME,
+                    TEXT -> true;
         };
     }
 
     LockedMeaning withFallback(Versions versions) {
-        return new LockedMeaning(kind, codes, versions, absent);
+        return new LockedMeaning(kind, codes, names, versions, absent, isStructSet);
     }
 
     /** Returns what to lock after an accepted edit of a field that is locked up to version {@code highest}. */
     LockedMeaning updatedTo(LockedMeaning now, int highest) {
+        LockedMeaning values = valuesUpdatedTo(now, highest);
+        // Released readers keep their set when the component becomes a list.
+        return new LockedMeaning(
+                values.kind,
+                values.codes,
+                values.names,
+                values.fallback,
+                values.absent,
+                isStructSet || now.isStructSet);
+    }
+
+    private LockedMeaning valuesUpdatedTo(LockedMeaning now, int highest) {
         if (now.kind == Kind.PLAIN) {
             // Released data keeps its meaning while a program forwards the plain value.
-            return new LockedMeaning(kind, codes, fallback, now.absent.isEmpty() ? absent : now.absent);
+            return new LockedMeaning(
+                    kind, codes, names, fallback, now.absent.isEmpty() ? absent : now.absent, isStructSet);
         }
         if (kind == Kind.PLAIN || now.fallback.isNone()) {
             return now;

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares the fields of a record with those that are locked. */
 final class StructLockCheck {
@@ -62,6 +64,7 @@ final class StructLockCheck {
             return now;
         }
         gone.forEach(field -> reportGone(field, struct, around));
+        reportNewInSet(pairs, now, struct, scope);
         List<LockedField> updated = new ArrayList<>(now);
         for (FieldPair pair : pairs) {
             if (pair.locked() == null) {
@@ -95,6 +98,31 @@ final class StructLockCheck {
                     message,
                     advice.add(field, around));
         }
+    }
+
+    /** Reports new fields that released readers of a set do not see, although they may be all that distinguishes two elements. */
+    private void reportNewInSet(
+            List<FieldPair> pairs, List<LockedField> now, StructDeclaration struct, StructScope scope) {
+        FieldSite set = scope.set();
+        if (set == null || struct.synthetic() || scope.retired()) {
+            return;
+        }
+        Stream<FieldDeclaration> tagged = pairs.stream()
+                .filter(pair -> pair.locked() == null && pair.now().positional().isNone())
+                .map(FieldPair::declaration);
+        Stream<FieldDeclaration> dropped = IntStream.range(0, now.size())
+                .filter(i -> now.get(i).versions().lowest() > message.highest())
+                .mapToObj(struct.fields()::get)
+                .filter(FieldDeclaration::ignorable);
+        Stream.concat(tagged, dropped)
+                .filter(field -> !struct.retired().contains(field))
+                .forEach(field -> diagnostics.report(
+                        field.anchor(),
+                        LockProblem.LOCK_SET_ELEMENT,
+                        field.component(),
+                        set.label(),
+                        message,
+                        advice.addToSetElement()));
     }
 
     /** Compares one field, and returns what to lock; {@code whole} has all versions and members, locked or not. */
@@ -173,8 +201,11 @@ final class StructLockCheck {
                     field.flexible().anchor(),
                     advice.replace(site));
         }
-        // An Optional cannot declare the default of the nullable field that it replaces.
-        if (site.usesDefault() || !site.pair().isNullableOptional()) {
+        // An Optional cannot declare the default of the nullable field that it replaces, and an enum that is encoded by
+        // name needs a first default before a version can omit it.
+        boolean isFirstDefault =
+                !locked.meaning().names().isEmpty() && locked.defaultText().isEmpty();
+        if (site.usesDefault() || !(site.pair().isNullableOptional() || isFirstDefault)) {
             SourceAnchor anchor = field.defaultValue().anchor();
             report(site, "default", standard(locked), standard(now), anchor, advice.replace(site));
         }

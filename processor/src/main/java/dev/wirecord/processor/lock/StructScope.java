@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param retired whether it is inside a retired field
  * @param omittable whether it can be omitted on the wire, so that the defaults of its fields replace it
  * @param holder for a synthetic struct, the field that contains it
+ * @param set the nearest field that is locked as a set, if the struct is in one of its elements
  */
 record StructScope(
         String path,
         Versions versions,
         boolean retired,
         boolean omittable,
-        @Nullable FieldSite holder) {
+        @Nullable FieldSite holder,
+        @Nullable FieldSite set) {
 
     static StructScope of(LockedMessage message) {
-        return new StructScope(message.record(), message.versions(), false, false, null);
+        return new StructScope(message.record(), message.versions(), false, false, null, null);
     }
 }

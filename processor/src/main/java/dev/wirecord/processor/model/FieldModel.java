@@ -46,12 +46,21 @@ public record FieldModel(
 
     /** Returns the versions in which the component may be null. An optional is empty instead. */
     public Versions javaNullable() {
+        if (conversion.isNullWhenEmpty()) {
+            return Versions.ALL;
+        }
         return conversion.emptyText().isPresent() ? Versions.NONE : schema.nullable();
     }
 
     /** Returns whether the component is null by default. */
     public boolean isJavaNullByDefault() {
-        return schema.isNullByDefault() && conversion.emptyText().isEmpty();
+        return conversion.isNullWhenEmpty()
+                || (schema.isNullByDefault() && conversion.emptyText().isEmpty());
+    }
+
+    /** Returns whether the field is a set of structs, whose elements are sorted by their bytes. */
+    public boolean isStructSet() {
+        return struct != null && conversion.logicalType().isSet();
     }
 
     /** Whether the field is an array. */

@@ -30,6 +30,12 @@ class DeclarationsTest {
             @KafkaField(absent = "-2") Optional<KafkaError> e | ''
             @KafkaField(type = WireType.UINT16) Optional<Port> a, @KafkaField(type = WireType.UINT16) Set<Port> b | @KafkaValue record Port(int v) { Port { v &= 0xffff; } }
             R r, List<R> l | @KafkaStruct(common = true, versions = "0") record R(Map<Long, BigDecimal> m, @KafkaField(versions = "0") OptionalInt o) {}
+            String... words | ''
+            R r, @KafkaField(tag = 0) R t | record R(Long a, @KafkaField(nullable = "0+") Float b, String[] c) { R(long a, float b, String c) { this(a, b, new String[] {c}); } }
+            List<R> r | record R(@KafkaField(mapKey = true) OpenEnum<DayOfWeek> d, @KafkaField(mapKey = true) Long n, @KafkaField(mapKey = true) LocalTime t) {}
+            Set<SetBounds> a, List<SetBounds> b, Set<SetStart> c | record SetBounds(int a) {} record SetStart(Set<SetBounds> a) {}
+            Set<S> s | sealed interface S {} @KafkaCode(0) record P(int a) implements S {} @KafkaCode(1) record Q() implements S {}
+            @KafkaField(adapter = B.class) URI[] u | class A { static String toWire(URI u) { return "" + u; } } class B extends A { static URI fromWire(String s) { return URI.create(s); } }
             S s, T t | sealed interface S {} sealed interface T {} @KafkaCode(0) record R(int a) implements S, T {}
             """)
     void works(String components, String types) {
@@ -38,9 +44,19 @@ class DeclarationsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Optional<Integer> if it can be absent, and remove `nullable`. | [@KafkaField(nullable = "1+") Integer~Optional<Integer>] i | ''
-            also change its type to Optional<Integer>. | [@KafkaField(nullable = "0+") int~Optional<Integer>] i | ''
-            Optional<Character>. | @KafkaField(adapter = A.class[, nullable = "0+"~]) [char~Optional<Character>] c | interface A { static int toWire(char c) { return c; } static char fromWire(int i) { return (char) i; } }
+            write `nullable = "0+"`. | @KafkaField(nullable = "[1~0]+") Integer i | ''
+            add `nullable`, or remove `absent`. | @KafkaField(absent = "-1"[~, nullable = "0+"]) Long i | ''
+            Write `defaultValue = "A"` or | @KafkaField(tag = 0[~, defaultValue = "A"]) K k | enum K { B, A }
+            can be written are A, B. | @KafkaField(defaultValue = "[U~A]") OpenEnum<K> k | enum K { B, A, @KafkaUnknown U }
+            Remove this @KafkaUnknown. | K k | enum K { A, @KafkaUnknown U, [@KafkaUnknown~] V }
+            B has no code. | K k | enum K { @KafkaCode(0) A, [~@KafkaCode(1)] B }
+            or null if it is `nullable`. | @KafkaField([defaultValue = "2030-01-31T12:00Z"~nullable = "0+"]) OffsetDateTime t | ''
+            such as "12:30". | @KafkaField(defaultValue = "[-1~12:30]") LocalTime t | ''
+            whose default is "" or "null". | @KafkaField(adapter = LongText.class[, defaultValue = "a"~]) String s | ''
+            "OrderId" is already the name of orderId. | int orderId, [~@KafkaField(name = "Other")] int order_id | ''
+            k cannot be a map key | List<R> r | record R([@KafkaField(mapKey = true)~] String[] k) {}
+            change the type to Integer. | @KafkaField(nullable = "0+") [int~Integer] i | ''
+            change the type to Character. | @KafkaField(adapter = A.class, nullable = "0+") [char~Character] c | interface A { static int toWire(char c) { return c; } static char fromWire(int i) { return (char) i; } }
             does not fit the enum code -1. | @KafkaField(type = WireType.UINT16) K k | @KafkaEnum(type = int.class) enum K { @KafkaCode([-1~65535]) A }
             an int32 is a number from | @KafkaField(defaultValue = "[99999999999~9]") V v | @KafkaValue record V(int v) {}
             S contains itself through s | S a | sealed interface S {} @KafkaCode(0) record P([S s~]) implements S {} @KafkaCode(1) record Q() implements S {}

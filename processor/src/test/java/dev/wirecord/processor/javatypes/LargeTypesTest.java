@@ -32,6 +32,15 @@ class LargeTypesTest {
     }
 
     @Test
+    void anEnumWithoutCodesSplitsItsLookup() {
+        roundTrip(compile(
+                "List<Kind> kinds, OpenEnum<Kind> open",
+                IntStream.range(0, 3000)
+                        .mapToObj(i -> "A_RATHER_LONG_NAME_" + i)
+                        .collect(Collectors.joining(",", "enum Kind {", "}"))));
+    }
+
+    @Test
     void aSealedInterfaceWithTheMaximumNumberOfRecords() {
         roundTrip(compile(
                 "S s",

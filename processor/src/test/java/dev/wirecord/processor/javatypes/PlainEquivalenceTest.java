@@ -103,7 +103,7 @@ class PlainEquivalenceTest {
     private boolean compare(TypeCase type, MessageCodec<?> codec, MessageCodec<?> plain, int version) {
         Object message = sample(type, codec);
         String where = "v" + version + " " + message;
-        PlainValues values = new PlainValues(type.absent());
+        PlainValues values = new PlainValues(type);
         Object plainMessage = values.map(message, plain.recordType());
         Optional<String> hex = encode(codec, version, message);
         if (values.hasReservedValue()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.processor.fixture.Values;
+import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -15,10 +16,17 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +37,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Maps Java values to the records that are imported from their schema. It shares no code with the conversions. */
@@ -51,10 +62,12 @@ final class PlainValues {
             70_000);
 
     private final String absent;
+    private final boolean isNullable;
     private boolean hasReservedValue;
 
-    PlainValues(String absent) {
-        this.absent = absent;
+    PlainValues(TypeCase type) {
+        this.absent = type.absent();
+        this.isNullable = type.isNullable();
     }
 
     /** Returns whether a present optional had the value that is reserved for empty. */
@@ -79,6 +92,19 @@ final class PlainValues {
             return array(elements, plain);
         } else if (value instanceof long[] numbers) {
             return array(Arrays.stream(numbers).boxed().toList(), plain);
+        } else if (value instanceof float[] numbers) {
+            return array(
+                    IntStream.range(0, numbers.length).mapToObj(i -> numbers[i]).toList(), plain);
+        } else if (value instanceof Object[] elements) {
+            return array(List.of(elements), plain);
+        } else if (value instanceof OpenEnum<?> open) {
+            return open.isKnown() ? map(open.constant().orElseThrow(), plain) : unknown(open, plain);
+        } else if (value instanceof TemporalAccessor time && ((Class<?>) plain).isRecord()) {
+            return struct(plain, time(time));
+        } else if (value instanceof String text && plain == ByteBuffer.class) {
+            return ByteBuffer.wrap(text.getBytes(UTF_8));
+        } else if (value instanceof Enum<?> constant && plain == String.class) {
+            return constant.name();
         } else if (value instanceof Map.Entry<?, ?> entry) {
             return struct(plain, Map.of("key", entry.getKey(), "value", entry.getValue()));
         } else if (value instanceof BigDecimal decimal) {
@@ -98,6 +124,28 @@ final class PlainValues {
         return boxed(plain).cast(scalar(value));
     }
 
+    private static Object unknown(OpenEnum<?> open, Type plain) {
+        int code = open.unknownCode().orElse(0);
+        return switch (boxed(plain).getSimpleName()) {
+            case "Byte" -> (Object) (byte) code;
+            case "Short" -> (Object) (short) code;
+            case "Integer" -> (Object) code;
+            default -> open.unknownName().orElseThrow();
+        };
+    }
+
+    private static Map<String, Object> time(TemporalAccessor time) {
+        Instant instant = time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : Instant.from(time);
+        Map<String, Object> fields =
+                new TreeMap<>(Map.of("seconds", instant.getEpochSecond(), "nanos", instant.getNano()));
+        if (time instanceof OffsetDateTime offset) {
+            fields.put("offsetSeconds", offset.getOffset());
+        } else if (time instanceof ZonedDateTime zoned) {
+            fields.put("zone", zoned.getZone().toString().replaceFirst("^Z$", ""));
+        }
+        return fields;
+    }
+
     private static Object scalar(Object value) {
         if (value instanceof KafkaError error) {
             return error.code();
@@ -109,6 +157,8 @@ final class PlainValues {
             return duration.toMillis();
         } else if (value instanceof LocalDate date) {
             return (int) date.toEpochDay();
+        } else if (value instanceof LocalTime time) {
+            return Duration.between(LocalTime.MIDNIGHT, time).toNanos();
         } else if (value instanceof Float number) {
             return number.doubleValue();
         } else if (value instanceof ZoneOffset offset) {
@@ -152,9 +202,20 @@ final class PlainValues {
         // The plain Audit still has the retired field.
         Map<String, Object> fields = new TreeMap<>(name.equals("Audit") ? Map.of("timeout", 0L) : Map.of());
         for (RecordComponent component : value.getClass().getRecordComponents()) {
-            fields.put(component.getName(), Values.get(component, value));
+            Object field = Values.get(component, value);
+            // A nullable component has the bytes of its optional.
+            boolean isTested = isNullable
+                    && value.getClass().getName().contains("Case")
+                    && !component.getName().equals("rows");
+            fields.put(camelCase(component.getName()), isTested ? Optional.ofNullable(field) : field);
         }
         return struct(plain, fields);
+    }
+
+    private static String camelCase(String name) {
+        return Pattern.compile("_(.)")
+                .matcher(name)
+                .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
     }
 
     private Object struct(Type plain, Map<String, Object> fields) {
@@ -170,17 +231,34 @@ final class PlainValues {
                 ? array.getComponentType()
                 : ((ParameterizedType) plain).getActualTypeArguments()[0];
         Stream<Object> mapped = elements.stream().map(each -> map(each, element));
-        List<Object> list = (elements instanceof Set ? mapped.sorted(PlainValues::compare) : mapped).toList();
+        boolean isMap = elements.stream().anyMatch(Map.Entry.class::isInstance);
+        Comparator<Object> order = isMap ? (one, other) -> compare(first(one), first(other)) : PlainValues::compare;
+        List<Object> list = (elements instanceof Set ? mapped.sorted(order) : mapped).toList();
         return plain instanceof Class<?> array ? Values.array(array, list) : list;
     }
 
     private static int compare(Object one, Object other) {
         if (one instanceof Record) {
-            return compare(first(one), first(other));
+            return structHex(one).compareTo(structHex(other));
         }
         return one instanceof Number
                 ? new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString()))
                 : Arrays.compareUnsigned(bytes(one), bytes(other));
+    }
+
+    /** Returns hex that sorts like the bytes of a struct with short strings, whether it is flexible or not. */
+    private static String structHex(Object value) {
+        if (value instanceof TaggedFields) {
+            return "";
+        } else if (value instanceof Record) {
+            return Stream.of(value.getClass().getRecordComponents())
+                    .map(component -> structHex(Values.get(component, value)))
+                    .collect(Collectors.joining());
+        } else if (value instanceof Number number) {
+            return HexFormat.of().toHexDigits(number.longValue());
+        }
+        byte[] bytes = bytes(value);
+        return structHex(bytes.length) + HexFormat.of().formatHex(bytes);
     }
 
     private static byte[] bytes(Object key) {

@@ -20,6 +20,7 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
 
     static final String IMPORTS = """
             import dev.wirecord.conversation.KafkaError;
+            import dev.wirecord.type.*;
             import java.math.BigDecimal;
             import java.net.URI;
             import java.nio.ByteBuffer;

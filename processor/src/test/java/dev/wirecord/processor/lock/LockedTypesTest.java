@@ -138,4 +138,34 @@ class LockedTypesTest extends OrderFixture {
         editLock(from, to);
         assertRejected(error, clean(), with("Size a"));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            long a                                          | Long a
+            Optional<Long> a                                | @(nullable = "0+") Long a
+            @(absent = "-1") OptionalLong a                 | @(nullable = "0+", absent = "-1") Long a
+            Optional<DayOfWeek> a                           | @(nullable = "0+") DayOfWeek a
+            List<String> a                                  | String[] a
+            byte[] a                                        | @(adapter = LongText.class) String a
+            int orderId                                     | int order_id
+            """)
+    void typesWithEqualBytesAreInterchangeable(String one, String other) throws IOException {
+        release(order("0", one, ""));
+        release(order("0", other, ""));
+        release(order("0", one, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Long a                                          | @(nullable = "0+") Long a
+            Instant a                                       | @(adapter = ExactInstant.class) Instant a
+            @(adapter = ExactInstant.class) Instant a       | LocalDateTime a
+            OffsetDateTime a                                | ZonedDateTime a
+            LocalTime a                                     | Duration a
+            String a                                        | @(adapter = LongText.class) String a
+            """)
+    void typesWithOtherBytesOrMeaningsAreRejected(String released, String edited) throws IOException {
+        release(order("0", released, ""));
+        assertRejected("[LockFieldChanged]", clean(), order("0", edited, ""));
+    }
 }

@@ -18,6 +18,7 @@ abstract class OrderFixture extends LockFixture {
     static JavaFileObject order(String versions, boolean isDraft, String components, String nested) {
         String text = """
                 import dev.wirecord.conversation.KafkaError;
+                import dev.wirecord.type.*;
                 import java.math.BigDecimal;
                 import java.time.*;
                 import java.util.*;

@@ -4,6 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
@@ -15,6 +16,7 @@ import dev.wirecord.schema.StructSchema;
 import dev.wirecord.testing.random.Chance;
 import dev.wirecord.testing.random.RandomScalars;
 import dev.wirecord.testing.random.RandomStrings;
+import dev.wirecord.type.LongText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +45,7 @@ final class RandomMessages {
     private final int version;
     private final Chance chance;
     private final RandomScalars scalars;
+    private final RandomTimes times;
     private boolean edgeCases = true;
     private int budget;
 
@@ -52,6 +55,7 @@ final class RandomMessages {
         // Each version has its own sequence, so that adding a version does not change the values of the others.
         this.chance = new Chance(new Random(new Random(seed).nextLong() + version));
         this.scalars = new RandomScalars(chance, new RandomStrings(chance, false));
+        this.times = new RandomTimes(chance);
     }
 
     FieldValues next() {
@@ -89,24 +93,39 @@ final class RandomMessages {
 
     private Object value(FieldSchema field, FieldType type) {
         budget--;
-        if (type instanceof StructSchema struct) {
-            return struct(struct);
-        }
+
         if (type instanceof ArrayType array) {
             return array(field, array.element());
         }
-        Kind kind = LogicalType.of(field).kind();
+        LogicalType logical = LogicalType.of(field);
+        Kind kind = logical.kind();
+        if (type instanceof StructSchema struct) {
+            return kind.isTimeStruct() ? times.struct(kind, edgeCases) : struct(struct);
+        }
+        if (kind == Kind.TIME_NANOS) {
+            return times.nanoOfDay();
+        }
+        if (kind == Kind.TEXT) {
+            return LongText.toWire((String) scalar(ScalarType.STRING));
+        }
+        if (logical.unknown() == Unknown.PRESERVED && edgeCases && chance.permille(300)) {
+            return scalar((ScalarType) type);
+        }
         if (kind == Kind.ENUM) {
             return ValidValues.constant(field, chance.of(List.copyOf(ValidValues.constants(field))));
         }
         if (kind == Kind.ERROR_CODE) {
             return chance.of(ERRORS).code();
         }
+        return scalar((ScalarType) type);
+    }
+
+    private Object scalar(ScalarType type) {
         if (type == ScalarType.STRING && edgeCases && chance.permille(200)) {
             // Reveals faults in escaping and splitting.
             return word() + PUNCTUATION.substring(chance.of(0, chance.below(PUNCTUATION.length()))) + word();
         }
-        Object scalar = edgeCases ? scalars.draw((ScalarType) type, budget > 0) : ordinary((ScalarType) type);
+        Object scalar = edgeCases ? scalars.draw(type, budget > 0) : ordinary(type);
         return scalar instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : scalar;
     }
 

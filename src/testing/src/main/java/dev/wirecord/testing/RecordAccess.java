@@ -90,13 +90,18 @@ final class RecordAccess {
         Map<String, FieldSchema> byName = new HashMap<>();
         for (int i = 0; i < names.size(); i++) {
             String field = fields.get(i).name();
-            boolean isRenamed =
-                    struct.name().equals(type.getSimpleName()) && names.stream().noneMatch(field::equalsIgnoreCase);
-            if (!field.equalsIgnoreCase(names.get(i)) && !isRenamed) {
+            boolean isRenamed = struct.name().equals(type.getSimpleName())
+                    && names.stream().noneMatch(name -> isNamed(field, name));
+            if (!isNamed(field, names.get(i)) && !isRenamed) {
                 return Map.of();
             }
             byName.put(names.get(i), fields.get(i));
         }
         return byName;
+    }
+
+    /** Checks whether a field or path has the name that the component's name implies. */
+    static boolean isNamed(String field, String component) {
+        return field.replace("_", "").equalsIgnoreCase(component.replace("_", ""));
     }
 }

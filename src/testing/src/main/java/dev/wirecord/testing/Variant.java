@@ -42,7 +42,7 @@ record Variant(String path, Object value) {
 
     /** Checks whether the difference is in the changed component. */
     boolean covers(Difference difference) {
-        return difference.path().replaceAll("\\[\\d+]", "").equalsIgnoreCase(path);
+        return RecordAccess.isNamed(difference.path().replaceAll("\\[\\d+]", ""), path);
     }
 
     private static List<Variant> ofRecord(Record record, StructSchema struct, FieldValues wire) {
@@ -53,7 +53,7 @@ record Variant(String path, Object value) {
         for (int i = 0; i < values.size(); i++) {
             RecordComponent component = access.components().get(i);
             FieldSchema field = fields.get(component.getName());
-            if (field != null && field.name().equalsIgnoreCase(component.getName())) {
+            if (field != null && RecordAccess.isNamed(field.name(), component.getName())) {
                 for (Variant part : ofComponent(component, values.get(i), field, wire.get(field.name()))) {
                     access.create(with(values, i, part.value))
                             .ifPresent(changed -> variants.add(new Variant(part.path, changed)));

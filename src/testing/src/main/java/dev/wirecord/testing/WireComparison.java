@@ -1,6 +1,7 @@
 package dev.wirecord.testing;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -36,11 +37,11 @@ final class WireComparison {
         if (expected instanceof FieldValues left && actual instanceof FieldValues right) {
             for (FieldSchema field : ((StructSchema) type).fields()) {
                 if (field.isPresent(expectedVersion) && field.isPresent(actualVersion)) {
-                    compareValues(
-                            Difference.schemaChild(path, field.name()),
-                            field.type(),
-                            valueOrDefault(left, field),
-                            valueOrDefault(right, field));
+                    Object before = valueOrDefault(left, field);
+                    Object after = valueOrDefault(right, field);
+                    if (!isReorderedSet(field, before, after)) {
+                        compareValues(Difference.schemaChild(path, field.name()), field.type(), before, after);
+                    }
                 }
             }
         } else if (expected instanceof List<?> left && actual instanceof List<?> right && left.size() == right.size()) {
@@ -50,6 +51,27 @@ final class WireComparison {
         } else if (!Difference.areEqual(expected, actual)) {
             differences.add(new Difference(path, expected, actual));
         }
+    }
+
+    /** Checks for equal sets of structs in two versions. They are sorted by their bytes, so their orders can differ. */
+    private boolean isReorderedSet(FieldSchema field, @Nullable Object expected, @Nullable Object actual) {
+        StructSchema struct = field.struct();
+        if (expectedVersion == actualVersion
+                || struct == null
+                || !LogicalType.of(field).isSet()
+                || !(expected instanceof List<?> left && actual instanceof List<?> right)) {
+            return false;
+        }
+        List<Object> unmatched = new ArrayList<>(right);
+        for (Object element : left) {
+            unmatched.stream()
+                    .filter(other -> compare(
+                                    struct, expectedVersion, (FieldValues) element, actualVersion, (FieldValues) other)
+                            .isEmpty())
+                    .findFirst()
+                    .ifPresent(unmatched::remove);
+        }
+        return left.size() == right.size() && unmatched.isEmpty();
     }
 
     private static @Nullable Object valueOrDefault(FieldValues values, FieldSchema field) {

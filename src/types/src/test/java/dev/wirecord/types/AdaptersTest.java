@@ -89,4 +89,45 @@ class AdaptersTest {
                 invalid(new Links(URI.create("a:b"), Map.of(), Optional.empty()), 0)
                         .getMessage());
     }
+
+    static class Letters {
+        static byte toWire(Character letter) {
+            return (byte) letter.charValue();
+        }
+
+        static Character fromWire(byte wire) {
+            return (char) wire;
+        }
+
+        static short toWire(Integer number) {
+            return number.shortValue();
+        }
+
+        static Integer fromWire(short wire) {
+            return (int) wire;
+        }
+    }
+
+    static final class Texts extends Letters {
+        static String toWire(StringBuilder text) {
+            return text.toString();
+        }
+
+        static StringBuilder fromWire(String wire) {
+            return new StringBuilder(wire);
+        }
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Inherited(
+            @KafkaField(adapter = Texts.class) char letter,
+            @KafkaField(adapter = Texts.class) Map<Integer, StringBuilder> texts) {}
+
+    @Test
+    void inheritedMethodsApplyOnlyIfTheOwnMatchNothing() {
+        // The key stays an int32, because the adapter's own method matches the value.
+        assertEquals(
+                "61 00000001 00000007 000162".replace(" ", ""),
+                Codecs.encode(new Inherited('a', Map.of(7, new StringBuilder("b"))), 0));
+    }
 }

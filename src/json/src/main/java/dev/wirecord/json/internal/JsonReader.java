@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explain.FieldDefaults;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.type.LongText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,7 +73,8 @@ public final class JsonReader {
     }
 
     private String expected(FieldSchema field, JsonNode around) {
-        String type = JsonWords.of(field.type()) + orNull(field);
+        boolean isText = field.type() == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT);
+        String type = (isText ? "a string" : JsonWords.of(field.type())) + orNull(field);
         return field.type() == ScalarType.RECORDS && around.has(JsonNames.sizeOf(field))
                 ? type + "; their size alone cannot be encoded"
                 : type;
@@ -112,26 +116,35 @@ public final class JsonReader {
         }
         JsonNode numbers = NumberNames.toNumbers(message.name(), field, json);
         if (field.type() instanceof ArrayType array) {
-            return array(array.element(), numbers, path, () -> orNull(field));
+            return array(field, array.element(), numbers, path, () -> orNull(field));
         }
-        return single(field.type(), numbers, path, () -> NumberNames.instead(message.name(), field) + orNull(field));
+        return single(
+                field, field.type(), numbers, path, () -> NumberNames.instead(message.name(), field) + orNull(field));
     }
 
-    private List<Object> array(FieldType element, JsonNode json, JsonPath path, Supplier<String> instead) {
+    private List<Object> array(
+            FieldSchema field, FieldType element, JsonNode json, JsonPath path, Supplier<String> instead) {
         if (!json.isArray()) {
             throw mismatch(path, JsonWords.of(json), "an array of " + element.kafkaName() + instead.get());
         }
         List<Object> values = new ArrayList<>(json.size());
         for (int i = 0; i < json.size(); i++) {
-            values.add(single(element, json.get(i), path.element(i), () -> ""));
+            values.add(single(field, element, json.get(i), path.element(i), () -> ""));
         }
         return values;
     }
 
     /** @param instead what else could be there, for the error when it is neither */
-    private Object single(FieldType type, JsonNode json, JsonPath path, Supplier<String> instead) {
+    private Object single(FieldSchema field, FieldType type, JsonNode json, JsonPath path, Supplier<String> instead) {
         if (type instanceof StructSchema struct) {
             return struct(struct, json, path, instead);
+        }
+        if (type == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT)) {
+            if (!json.isTextual()) {
+                throw mismatch(path, JsonWords.of(json), "a string" + instead.get());
+            }
+            requireWholeLetters(json.textValue(), path);
+            return LongText.toWire(json.textValue());
         }
         Object value = JsonScalars.read((ScalarType) type, json)
                 .orElseThrow(() -> mismatch(path, JsonWords.of(json), JsonWords.of(type) + instead.get()));

@@ -14,12 +14,15 @@ import com.fasterxml.jackson.databind.node.ShortNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.wirecord.explain.FieldDefaults;
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.type.LongText;
 import dev.wirecord.type.Uuids;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -75,21 +78,23 @@ public final class JsonWriter {
         if (field.type() == ScalarType.RECORDS && recordsAsSize && value instanceof ByteBuffer bytes) {
             node.set(JsonNames.sizeOf(field), IntNode.valueOf(bytes.remaining()));
         } else {
-            JsonNode json = value == null ? NullNode.instance : value(field.type(), value);
+            JsonNode json = value == null ? NullNode.instance : value(field, field.type(), value);
             node.set(JsonNames.of(field), enumNames ? NumberNames.toNames(message.name(), field, json) : json);
         }
     }
 
-    private JsonNode value(FieldType type, Object value) {
+    private JsonNode value(FieldSchema field, FieldType type, Object value) {
         if (type instanceof StructSchema struct) {
             return struct(struct, (FieldValues) value);
         }
         if (type instanceof ArrayType array) {
             ArrayNode node = NODES.arrayNode();
-            ((List<?>) value).forEach(element -> node.add(value(array.element(), element)));
+            ((List<?>) value).forEach(element -> node.add(value(field, array.element(), element)));
             return node;
         }
-        return scalar((ScalarType) type, value);
+        return type == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT)
+                ? TextNode.valueOf(LongText.fromWire((ByteBuffer) value))
+                : scalar((ScalarType) type, value);
     }
 
     /** Converts a scalar that has the Java type documented in {@link FieldValues}. */

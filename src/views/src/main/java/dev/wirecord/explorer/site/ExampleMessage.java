@@ -43,6 +43,7 @@ final class ExampleMessage {
     private static final String NULL = "-";
     private static final int MAX_STRUCTS = 2;
     private static final long TIMESTAMP = 1_767_225_600_000L;
+    private static final long NOON_NANOS = 43_200_000_000_000L;
 
     private final CodecRegistry registry;
     private final MessageSchema message;
@@ -113,6 +114,12 @@ final class ExampleMessage {
         if (kind == Kind.ENUM || kind == Kind.ERROR_CODE) {
             Object code = kind == Kind.ENUM ? ValidValues.constant(field, element) : error.code();
             return field.type() instanceof ArrayType ? List.of(code) : code;
+        }
+        if (kind.isTimeStruct() || kind == Kind.TIME_NANOS) {
+            Object time = kind == Kind.TIME_NANOS
+                    ? (Object) NOON_NANOS
+                    : new FieldValues(Map.of("Seconds", TIMESTAMP / 1000), Collections.emptySortedMap());
+            return field.type() instanceof ArrayType ? List.of(time) : time;
         }
         if (error != KafkaError.NONE
                 && requireNonNull(errors).isData(field)

@@ -1,0 +1,33 @@
+package dev.wirecord.processor.declaration;
+
+import java.util.List;
+import java.util.stream.Stream;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+
+/** The adapter that a component names. It applies to the outermost types that it matches. */
+interface Adapter {
+
+    /** Returns whether the adapter converts exactly this type. */
+    boolean matches(TypeMirror type);
+
+    /** Reads a type that it matches. */
+    JavaType read(TypeMirror type, TypeUse use);
+
+    /** Reports that it matches nothing in a component's type. */
+    void reportNoMatch(TypeMirror type);
+
+    /** Returns a type and those inside it that an adapter can convert, the outermost first. */
+    static Stream<TypeMirror> candidates(TypeMirror type) {
+        List<? extends TypeMirror> inside = switch (TypeNames.qualified(type)) {
+            case "java.util.List", "java.util.Set", "java.util.Map", "java.util.Optional" ->
+                ((DeclaredType) type).getTypeArguments();
+            default ->
+                type instanceof ArrayType array && !TypeReader.isEncodedAsIs(array)
+                        ? List.of(array.getComponentType())
+                        : List.of();
+        };
+        return Stream.concat(Stream.of(type), inside.stream().flatMap(Adapter::candidates));
+    }
+}

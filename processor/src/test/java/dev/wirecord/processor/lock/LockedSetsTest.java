@@ -1,0 +1,45 @@
+package dev.wirecord.processor.lock;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Elements of a set must stay distinct for released readers. */
+class LockedSetsTest extends OrderFixture {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tag = 0", "versions = \"1+\", ignorable = true"})
+    void aFieldThatReleasedReadersMissIsRejectedAtAnyDepth(String attributes) throws IOException {
+        release(order("0", "Set<R> r", "record R(P p) {} record P(int a) {}"));
+        String field = ", @(" + attributes + ") int b";
+        String nested = "record R(P p) {} record P(int a" + field + ") {}";
+        assertRejected(
+                "[LockSetElement]",
+                clean(),
+                order("0-1", "Set<R> r", "record R(P p" + field + ") {} record P(int a) {}"));
+        assertRejected("[LockSetElement]", clean(), order("0-1", "Set<R> r", nested));
+        release(order("0", "List<R> r", "record R(P p) {} record P(int a) {}"));
+        assertRejected("[LockSetElement]", clean(), order("0-1", "List<R> r", nested));
+    }
+
+    @Test
+    void aFieldOfANewVersionIsAccepted() throws IOException {
+        release(order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"));
+        assertLockContains("  R []struct 0+ set\n");
+        release(
+                order(
+                        "0-1",
+                        "Set<R> r",
+                        "record R(int a, @(tag = 0) int b, @(versions = \"1+\") int c, @(versions = \"1+\", tag = 1) int d) {}"));
+    }
+
+    @Test
+    void aFallbackConstantDoesNotPermitNewCodes() throws IOException {
+        release(order("0", "Set<R> r", "record R(S s) {} enum S { #0 A, @KafkaUnknown U }"));
+        assertRejected(
+                "two elements of a Set equal",
+                clean(),
+                order("0", "Set<R> r", "record R(S s) {} enum S { #0 A, #1 B, @KafkaUnknown U }"));
+    }
+}

@@ -1,0 +1,16 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+import java.util.*;
+
+class Input {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+    record Order(
+            Set<Line> lines) {}
+
+    record Line(
+            long sku,
+            @KafkaField(tag = 0) int size) {}
+            //                       ^ [LockSetElement] size is new in the elements of the set lines, but readers of the locked versions 0-1 do not see it, and would reject elements that differ only in it as duplicates. Write `versions = "2+"` without `ignorable`, and raise the message to "0-2".
+}

@@ -1,0 +1,71 @@
+package dev.wirecord.testing;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.type.ExactInstant;
+import dev.wirecord.type.LongText;
+import dev.wirecord.type.OpenEnum;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Random values are valid for the types that event records have, so these need no examples. */
+class EventTypesTest {
+
+    enum Status {
+        @KafkaCode(1)
+        PAID
+    }
+
+    record Line(
+            @KafkaField(versions = "1+", ignorable = true) int rank, String sku) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // arrays are supported components
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
+    record Event(
+            Long order_id,
+            @KafkaField(nullable = "0+") UUID customer,
+            @KafkaField(nullable = "0+", absent = "-1") Integer count,
+            OffsetDateTime offset,
+            List<ZonedDateTime> zoned,
+            @KafkaField(versions = "1+", tag = 0) LocalDateTime local,
+            LocalTime time,
+            @KafkaField(adapter = ExactInstant.class) Instant exact,
+            @KafkaField(adapter = LongText.class) String text,
+            DayOfWeek day,
+            Map<OpenEnum<DayOfWeek>, OpenEnum<Status>> open,
+            DayOfWeek[] days,
+            Set<Line> lines) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Drifting(OffsetDateTime paid_at) {
+        Drifting {
+            paid_at = paid_at.plusNanos(1);
+        }
+    }
+
+    @Test
+    void correctRecordsPass() {
+        RoundTrip.check(Event.class);
+    }
+
+    @Test
+    void aFaultInOneOfTheseTypesIsFound() {
+        AssertionError error = assertThrows(AssertionError.class, () -> RoundTrip.check(Drifting.class));
+
+        assertTrue(String.valueOf(error.getMessage()).contains("paid_at"), error.getMessage());
+    }
+}
