@@ -3,26 +3,21 @@ package dev.wirecord.logical;
 import dev.wirecord.schema.FieldSchema;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * The meaning of a field's values. For an array other than a map, it describes the elements.
  *
  * @param codes the names of an enum's constants or a union's cases, by code
- * @param names the constants of an enum that is encoded by name
+ * @param names the constants of an enum that is encoded by name, sorted
  * @param unknown how readers treat a value that is not listed
  * @param absent the value that stands for an empty optional, in the syntax of defaults; empty if there is none
  * @param isSet whether the field is an array of distinct elements whose order has no meaning
  */
 public record LogicalType(
-        Kind kind,
-        SortedMap<Integer, String> codes,
-        SortedSet<String> names,
-        Unknown unknown,
-        String absent,
-        boolean isSet) {
+        Kind kind, SortedMap<Integer, String> codes, Set<String> names, Unknown unknown, String absent, boolean isSet) {
 
     /** The type of a value that means no more than its Kafka type. */
     public static final LogicalType PLAIN = of(Kind.PLAIN);
@@ -88,8 +83,7 @@ public record LogicalType(
 
     /** Returns a type without codes. */
     public static LogicalType of(Kind kind) {
-        return new LogicalType(
-                kind, Collections.emptySortedMap(), Collections.emptySortedSet(), Unknown.REJECTED, "", false);
+        return new LogicalType(kind, Collections.emptySortedMap(), Set.of(), Unknown.REJECTED, "", false);
     }
 
     /** Returns the type of a field. A type that does not fit the field's Kafka type is ignored. */
@@ -103,7 +97,7 @@ public record LogicalType(
 
     public LogicalType withNames(Collection<String> newNames) {
         return new LogicalType(
-                kind, codes, Collections.unmodifiableSortedSet(new TreeSet<>(newNames)), unknown, absent, isSet);
+                kind, codes, Collections.unmodifiableSet(new TreeSet<>(newNames)), unknown, absent, isSet);
     }
 
     public LogicalType withUnknown(Unknown newUnknown) {

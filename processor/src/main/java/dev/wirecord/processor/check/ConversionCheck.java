@@ -49,8 +49,8 @@ final class ConversionCheck implements MessageCheck {
             return "Declare it as " + optional + " or, if the field was released, keep it in all versions";
         }
         return type.codes().isEmpty()
-                ? "Write `defaultValue = \"" + type.names().first() + "\"` or, for a new field, declare it as "
-                        + optional
+                ? "Write `defaultValue = \"" + type.names().iterator().next()
+                        + "\"` or, for a new field, declare it as " + optional
                 : "Write `defaultValue = \"" + type.codes().get(type.codes().firstKey())
                         + "\"` or, if the field was released, declare it as " + optional + " with `absent = \"0\"`";
     }

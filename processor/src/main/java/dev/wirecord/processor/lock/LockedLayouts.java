@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What of a model decides bytes. */
 final class LockedLayouts {
@@ -85,7 +86,7 @@ final class LockedLayouts {
         return new LockedMeaning(
                 LockedMeaning.isRecorded(meaning.kind()) ? meaning.kind() : Kind.PLAIN,
                 codes,
-                meaning.names(),
+                new TreeSet<>(meaning.names()),
                 acceptsUnknown ? Versions.ALL : Versions.NONE,
                 meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())),
                 field.isStructSet());
