@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Sets the width of an enum's {@linkplain KafkaCode codes}. An enum without this annotation is an int8. The width is
+ * Sets the width of an enum's {@linkplain KafkaCode codes}. Codes are int8 without this annotation. The width is
  * never inferred from the codes, because adding a constant would then change the bytes.
  */
 @Documented

@@ -41,7 +41,10 @@ public @interface KafkaField {
      */
     int tag() default -1;
 
-    /** The versions in which the field may be null. Numbers, booleans and UUIDs never can. */
+    /**
+     * The versions in which the field may be null. A primitive never can. A boxed number, UUID, enum or time is then
+     * encoded as its {@code Optional} and is null by default, and the range must cover all of its versions.
+     */
     String nullable() default "none";
 
     /**
@@ -63,12 +66,12 @@ public @interface KafkaField {
     /** What the value identifies. */
     EntityType entityType() default EntityType.UNKNOWN;
 
-    /** The field's name in Kafka's schemas; by default the component's name with a capital first letter. */
+    /** The field's name in Kafka's schemas; by default the component's name with a capital first letter, and {@code OrderId} for {@code order_id}. */
     String name() default "";
 
     /**
-     * Returns the wire value that stands for an empty optional, such as {@code "-1"}. It applies to optional numbers,
-     * booleans, UUIDs, enums and times, which are otherwise encoded as a nullable struct. It is also the field's default,
+     * Returns the wire value that stands for an empty optional, or null, such as {@code "-1"}. It applies to optional and
+     * nullable numbers, booleans, UUIDs, enums and times, which are otherwise encoded as a nullable struct. It is also the field's default,
      * and cannot be written as a present value.
      */
     String absent() default "";
@@ -77,6 +80,7 @@ public @interface KafkaField {
      * Returns a class with the methods {@code static W toWire(T)} and {@code static T fromWire(W)}. {@code T} is the
      * component's type or a type argument in it, and {@code W} is any supported type. The methods never receive null and
      * must not return it. They must be thread-safe and free of side effects, because one encode can call them repeatedly.
+     * {@code ExactInstant} and {@code LongText} in {@code dev.wirecord.type} are built in.
      */
     Class<?> adapter() default void.class;
 }

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the fallback for codes that the reader does not know. Without a fallback, such a code is a {@code
+ * Marks the fallback for codes or names that the reader does not know. Without a fallback, such a value is a {@code
  * MalformedMessageException}.
  *
- * <p>On an enum constant, the code is lost, so the constant cannot be written. On a record of a sealed interface, the
+ * <p>On an enum constant, the value is lost, so the constant cannot be written; {@code OpenEnum} keeps it. On a record of a sealed interface, the
  * record's only component is {@code TaggedFields}; it keeps the unknown case and can be written again.
  */
 @Documented

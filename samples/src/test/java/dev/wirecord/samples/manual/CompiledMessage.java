@@ -34,6 +34,7 @@ record CompiledMessage(Path directory, List<String> diagnostics) {
             import dev.wirecord.conversation.KafkaError;
             import dev.wirecord.record.Records;
             import dev.wirecord.samples.manual.TypesPageTest.*;
+            import dev.wirecord.type.*;
             import java.math.*;
             import java.nio.*;
             import java.time.*;

@@ -1,6 +1,8 @@
 package dev.wirecord.samples.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaField;
@@ -9,8 +11,12 @@ import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.KafkaValue;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.ByteWriter;
+import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,13 +24,16 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,8 +117,61 @@ class TypesPageTest {
     record Links(@KafkaField(adapter = Uris.class) List<URI> targets) {}
     // end::manual[]
 
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Shipped(
+            Long order_id,
+            DayOfWeek day,
+            @KafkaField(nullable = "0+") Integer parcels) {}
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Update(OpenEnum<Status> status) {}
+    // end::manual[]
+
+    // tag::manual[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Category(
+            String name, @KafkaField(adapter = Nested.class) List<Category> children) {}
+
+    static final class Nested {
+        private static final int MAX_DEPTH = 16;
+        private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
+        private static final MessageCodec<Category> CODEC = CodecRegistry.load().codec(Category.class);
+
+        static ByteBuffer toWire(Category child) {
+            ByteWriter out = ByteWriter.gathering();
+            return limitDepth(() -> {
+                CODEC.write(out, child, 0);
+                return out.toByteBuffer();
+            });
+        }
+
+        static Category fromWire(ByteBuffer bytes) {
+            return limitDepth(() -> CODEC.at(0).decode(bytes));
+        }
+
+        private static <T> T limitDepth(Supplier<T> step) {
+            int depth = DEPTH.get();
+            if (depth == MAX_DEPTH) {
+                throw new IllegalArgumentException("depth exceeds " + MAX_DEPTH);
+            }
+            DEPTH.set(depth + 1);
+            try {
+                return step.get();
+            } finally {
+                DEPTH.set(depth);
+            }
+        }
+    }
+    // end::manual[]
+
     private final Page page = Page.read("types.md");
     private final CodecRegistry registry = CodecRegistry.of(
+            TypesPageTest_ShippedCodec.INSTANCE,
+            TypesPageTest_UpdateCodec.INSTANCE,
+            TypesPageTest_CategoryCodec.INSTANCE,
             TypesPageTest_ResultCodec.INSTANCE,
             TypesPageTest_PriceCodec.INSTANCE,
             TypesPageTest_ReplicaCodec.INSTANCE,
@@ -146,11 +208,33 @@ class TypesPageTest {
     }
 
     @Test
+    void aRecursiveRecordIsLimitedInDepth() {
+        Category deepest = new Category("a".repeat(30_000), List.of());
+        for (int depth = 0; depth < 16; depth++) {
+            deepest = new Category("", List.of(deepest));
+        }
+        Category tooDeep = new Category("", List.of(deepest));
+        String bytes = encode(deepest);
+        String wrapped = "00 00 00 00 00 01 "
+                + HEX.formatHex(ByteBuffer.allocate(4)
+                        .putInt(HEX.parseHex(bytes).length)
+                        .array()) + " " + bytes;
+
+        assertEquals(deepest, decode(Category.class, bytes));
+        assertTrue(assertThrows(InvalidValueException.class, () -> encode(tooDeep))
+                .toString()
+                .contains("depth exceeds 16"));
+        assertTrue(assertThrows(MalformedMessageException.class, () -> decode(Category.class, wrapped))
+                .toString()
+                .contains("depth exceeds 16"));
+    }
+
+    @Test
     void unsupportedTypesDoNotCompile(@TempDir Path directory) throws IOException {
         for (List<String> row : page.section("Unsupported types").rows()) {
             for (String type : Page.code(row.get(0))) {
                 assertEquals(
-                        List.of("ERROR " + (type.equals("DayOfWeek") ? "EnumWithoutCodes" : "UnsupportedType")),
+                        List.of("ERROR UnsupportedType"),
                         CompiledMessage.of(directory, type + " field").diagnostics(),
                         type);
             }
@@ -174,8 +258,19 @@ class TypesPageTest {
 
     private void examples(PrintWriter out) {
         // tag::manual[]
+        out.println(encode(new Shipped(7L, DayOfWeek.FRIDAY, null)));
+        // end::manual[]
+
+        // tag::manual[]
         out.println(encode(new Result(Status.PAID, KafkaError.INVALID_REQUEST)));
         out.println(decode(Result.class, "09 70 00"));
+        // end::manual[]
+
+        // tag::manual[]
+        Update update = decode(Update.class, "09");
+        out.println(update + " " + update.status().constant());
+        out.println(encode(update));
+        out.println(encode(new Update(OpenEnum.of(Status.PAID))));
         // end::manual[]
 
         // tag::manual[]
