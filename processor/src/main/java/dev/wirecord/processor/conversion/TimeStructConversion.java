@@ -12,6 +12,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
 
 /** A time as a synthetic struct: the seconds since 1970, the nanoseconds, and an offset or zone if it has one. */
 public record TimeStructConversion(Form form, ClassName wireType) implements Conversion {
@@ -48,7 +49,12 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
         CodeBlock parts = switch (form) {
             case INSTANT -> CodeBlock.of("value.getEpochSecond(), value.getNano()");
-            case LOCAL -> CodeBlock.of("value.toEpochSecond($T.UTC), value.getNano()", ZoneOffset.class);
+            // Error Prone warns about getNano without getSecond, and programs may run it on generated code.
+            case LOCAL ->
+                CodeBlock.of(
+                        "value.toEpochSecond($T.UTC),$Wvalue.get($T.NANO_OF_SECOND)",
+                        ZoneOffset.class,
+                        ChronoField.class);
             case OFFSET -> CodeBlock.of("value.toEpochSecond(), value.getNano(),$Wvalue.getOffset().getTotalSeconds()");
             case ZONED -> CodeBlock.of("value.toEpochSecond(), value.getNano(),$W$T.zoneId(value)", TIMES);
         };

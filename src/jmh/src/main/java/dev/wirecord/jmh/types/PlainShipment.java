@@ -53,11 +53,13 @@ public record PlainShipment(
     record Zoned(long seconds, int nanos, String zone) {}
 
     /** Converts a shipment for encoding. */
+    @SuppressWarnings("JavaLocalDateTimeGetNano") // toEpochSecond has the seconds
     public static PlainShipment of(Shipment value) {
         List<Shipment.Parcel> parcels = new ArrayList<>(value.parcels());
         parcels.sort((left, right) -> Long.compareUnsigned(left.id(), right.id()));
         OffsetDateTime ordered = value.orderedAt();
         ZonedDateTime due = value.dueAt();
+        Instant scanned = value.scannedAt();
         return new PlainShipment(
                 value.id(),
                 value.priority() == null ? null : new Priority(value.priority()),
@@ -76,7 +78,7 @@ public record PlainShipment(
                         value.packedAt().toEpochSecond(ZoneOffset.UTC),
                         value.packedAt().getNano()),
                 value.cutoff().toNanoOfDay(),
-                new Time(value.scannedAt().getEpochSecond(), value.scannedAt().getNano()),
+                new Time(scanned.getEpochSecond(), scanned.getNano()),
                 value.note().getBytes(StandardCharsets.UTF_8),
                 value.day().name(),
                 value.pickup().constant().orElseThrow().name(),
