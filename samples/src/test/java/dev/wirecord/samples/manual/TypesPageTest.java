@@ -138,7 +138,7 @@ class TypesPageTest {
     static final class Nested {
         private static final int MAX_DEPTH = 16;
         private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
-        private static final MessageCodec<Category> CODEC = CodecRegistry.load().codec(Category.class);
+        private static final MessageCodec<Category> CODEC = CategoryCodec.INSTANCE;
 
         static ByteBuffer toWire(Category child) {
             ByteWriter out = ByteWriter.gathering();
@@ -166,6 +166,11 @@ class TypesPageTest {
         }
     }
     // end::manual[]
+
+    /** The name that the generated codec has if the record is a top-level class, as on the page. */
+    private static final class CategoryCodec {
+        static final MessageCodec<Category> INSTANCE = TypesPageTest_CategoryCodec.INSTANCE;
+    }
 
     private final Page page = Page.read("types.md");
     private final CodecRegistry registry = CodecRegistry.of(
