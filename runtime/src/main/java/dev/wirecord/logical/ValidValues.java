@@ -26,7 +26,7 @@ public final class ValidValues {
     public static Object constant(FieldSchema field, Object preferred) {
         Collection<?> constants = constants(field);
         boolean isListed = isConstant(field, preferred);
-        if (!isListed && hasScalarDefault(field)) {
+        if (!isListed && hasScalarDefault(field) && !field.isNullByDefault()) {
             return field.scalarDefault();
         }
         Object chosen = isListed ? preferred : constants.iterator().next();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the values of a new error response valid for enums, sealed interfaces and maps. */
+/** Makes the values of a new error response valid for enums, sealed interfaces, sets and maps. */
 public final class RequiredValues {
 
     private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
@@ -26,7 +26,7 @@ public final class RequiredValues {
         this.version = version;
     }
 
-    /** Returns the values with only valid enum codes, one case of each sealed interface, and no duplicate map keys. */
+    /** Returns the values with only valid enum codes, one case of each sealed interface, and no duplicate elements or map keys. */
     public FieldValues complete(StructSchema struct, FieldValues values) {
         Map<String, Object> fields = new LinkedHashMap<>(values.fields());
         for (FieldSchema field : struct.fields()) {
@@ -34,12 +34,18 @@ public final class RequiredValues {
             // A sealed value copied from the request already has its case.
             boolean hasOtherCase = LogicalType.is(field, Kind.UNION_CASE) && !values.equals(DEFAULTS);
             if (value != null) {
-                fields.put(field.name(), valid(field, value));
+                fields.put(field.name(), distinct(field, valid(field, value)));
             } else if (!hasOtherCase && ValidValues.isRequired(field, version)) {
                 fields.put(field.name(), valid(field, field.struct() == null ? 0 : DEFAULTS));
             }
         }
         return new FieldValues(fields, values.unknownTags());
+    }
+
+    private static Object distinct(FieldSchema field, Object value) {
+        return value instanceof List<?> elements && LogicalType.of(field).isSet()
+                ? elements.stream().distinct().toList()
+                : value;
     }
 
     private Object valid(FieldSchema field, Object value) {

@@ -12,11 +12,17 @@ import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.explain.Explainer;
+import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.type.LongText;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -40,6 +46,17 @@ class LogicalTypesTest {
     @KafkaMessage(apiKey = 1500, type = MessageType.RESPONSE, versions = "0")
     record PingResponse(short errorCode, short retries, short sentence, short marker, byte codes) {}
 
+    @KafkaMessage(apiKey = 1501, type = MessageType.REQUEST, versions = "0")
+    record OpenRequest(List<String> doors) implements KafkaRequest<OpenResponse> {}
+
+    record Door(String name, KafkaError error) {}
+
+    @KafkaMessage(apiKey = 1501, type = MessageType.RESPONSE, versions = "0")
+    record OpenResponse(Set<Door> doors, DayOfWeek day, ZonedDateTime at) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Memo(@KafkaField(adapter = LongText.class) String text) {}
+
     record Pair(@KafkaField(mapKey = true) String key, int value) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")
@@ -58,6 +75,32 @@ class LogicalTypesTest {
                 new ErrorResponses(REGISTRY)
                         .create(new PingRequest(1), 0, KafkaError.INVALID_REQUEST)
                         .orElseThrow());
+    }
+
+    @Test
+    void anErrorResponseIsValidForItsTypes() {
+        KafkaError error = KafkaError.INVALID_REQUEST;
+
+        assertEquals(
+                new OpenResponse(
+                        Set.of(new Door("a", error)), DayOfWeek.FRIDAY, ZonedDateTime.parse("1970-01-01T00:00Z")),
+                new ErrorResponses(REGISTRY)
+                        .create(new OpenRequest(List.of("a", "a")), 0, error)
+                        .orElseThrow());
+    }
+
+    @Test
+    void explainShowsLongTextAsText() {
+        MessageNode text = new Explainer(REGISTRY)
+                .body(codec(Memo.class).schema(), 0, ByteBuffer.wrap(new byte[] {0, 0, 0, 2, 'h', 'i'}))
+                .root()
+                .children()
+                .get(0)
+                .children()
+                .get(0);
+
+        assertTrue(text.text().contains("\"hi\""), text.text());
+        assertEquals("UTF-8 text.", text.note());
     }
 
     @Test
