@@ -6,7 +6,38 @@ import java.util.Arrays;
 /** Sorts the encoded elements of an array in the output buffer by their unsigned bytes. */
 final class ElementSorter {
 
-    private ElementSorter() {}
+    private static final int MAX_INSERTION_SORT = 32;
+
+    private final byte[] bytes;
+    private final int[] bounds;
+
+    /** The first eight bytes of each element, with the sign flipped. They decide most comparisons. */
+    private final long[] prefixes;
+
+    /** The element numbers. */
+    private final int[] order;
+
+    private ElementSorter(byte[] bytes, int[] bounds) {
+        this.bytes = bytes;
+        this.bounds = bounds;
+        this.prefixes = new long[bounds.length - 1];
+        this.order = new int[bounds.length - 1];
+        for (int i = 0; i < order.length; i++) {
+            prefixes[i] = prefix(bytes, bounds[i], bounds[i + 1]) ^ Long.MIN_VALUE;
+            order[i] = i;
+        }
+    }
+
+    private static long prefix(byte[] bytes, int from, int to) {
+        if (to - from >= Long.BYTES) {
+            return BigEndian.getLong(bytes, from);
+        }
+        long prefix = 0;
+        for (int at = from; at < to; at++) {
+            prefix |= (bytes[at] & 0xffL) << ((Long.BYTES - 1 - (at - from)) * Byte.SIZE);
+        }
+        return prefix;
+    }
 
     /** Sorts as {@link ArrayWriter#sortDistinct} describes. */
     static void sort(Output out, int start, int[] bounds) {
@@ -14,49 +45,72 @@ final class ElementSorter {
         if (count < 2) {
             return;
         }
-        Payloads payloads = out.payloads != null && out.payloads.bytesFrom(bounds[0]) > 0 ? out.payloads : null;
-        int[] keyBounds = payloads == null ? bounds : payloads.offsets(bounds);
-        byte[] keys = payloads == null ? out.buffer : payloads.join(out.buffer, bounds[0], bounds[count]);
-        int[] order = new int[count];
-        Arrays.setAll(order, i -> i);
-        if (!mergeSort(order, new int[count], 0, count, keys, keyBounds)) {
-            throw duplicate(out, start, bounds[count]);
+        int first = bounds[0];
+        int end = bounds[count];
+        Payloads payloads = out.payloads != null && out.payloads.bytesFrom(first) > 0 ? out.payloads : null;
+        ElementSorter sorter = payloads == null
+                ? new ElementSorter(out.buffer, bounds)
+                : new ElementSorter(payloads.join(out.buffer, first, end), payloads.offsets(bounds));
+        if (!sorter.sort(0, count)) {
+            throw duplicate(out, start, end);
         }
-        byte[] unsorted = Arrays.copyOfRange(out.buffer, bounds[0], bounds[count]);
-        int at = bounds[0];
-        for (int element : order) {
+        byte[] unsorted = Arrays.copyOfRange(out.buffer, first, end);
+        int at = first;
+        for (int element : sorter.order) {
             int length = bounds[element + 1] - bounds[element];
-            System.arraycopy(unsorted, bounds[element] - bounds[0], out.buffer, at, length);
+            System.arraycopy(unsorted, bounds[element] - first, out.buffer, at, length);
             at += length;
         }
         if (payloads != null) {
-            payloads.reorder(bounds, order);
+            payloads.reorder(bounds, sorter.order);
         }
     }
 
-    /** Sorts element numbers without boxing them, and returns false if two elements are equal. */
-    private static boolean mergeSort(int[] order, int[] scratch, int from, int to, byte[] keys, int[] bounds) {
-        if (to - from < 2) {
-            return true;
+    /** Sorts a range of the order, and returns false if two elements are equal. The JDK would need boxed numbers. */
+    private boolean sort(int from, int to) {
+        if (to - from <= MAX_INSERTION_SORT) {
+            return insertionSort(from, to);
         }
         int middle = (from + to) >>> 1;
-        if (!mergeSort(order, scratch, from, middle, keys, bounds)
-                || !mergeSort(order, scratch, middle, to, keys, bounds)) {
-            return false;
-        }
-        System.arraycopy(order, from, scratch, from, middle - from);
-        for (int left = from, right = middle, at = from; left < middle; at++) {
-            int sign = right == to ? -1 : compare(keys, bounds, scratch[left], order[right]);
-            if (sign == 0) {
-                return false;
+        return sort(from, middle) && sort(middle, to) && merge(from, middle, to);
+    }
+
+    private boolean insertionSort(int from, int to) {
+        for (int next = from + 1; next < to; next++) {
+            int element = order[next];
+            int at = next;
+            for (; at > from; at--) {
+                int sign = compare(order[at - 1], element);
+                if (sign == 0) {
+                    return false;
+                }
+                if (sign < 0) {
+                    break;
+                }
+                order[at] = order[at - 1];
             }
-            order[at] = sign < 0 ? scratch[left++] : order[right++];
+            order[at] = element;
         }
         return true;
     }
 
-    private static int compare(byte[] keys, int[] bounds, int one, int other) {
-        return Arrays.compareUnsigned(keys, bounds[one], bounds[one + 1], keys, bounds[other], bounds[other + 1]);
+    private boolean merge(int from, int middle, int to) {
+        int[] lower = Arrays.copyOfRange(order, from, middle);
+        for (int left = 0, right = middle, at = from; left < lower.length; at++) {
+            int sign = right == to ? -1 : compare(lower[left], order[right]);
+            if (sign == 0) {
+                return false;
+            }
+            order[at] = sign < 0 ? lower[left++] : order[right++];
+        }
+        return true;
+    }
+
+    private int compare(int one, int other) {
+        if (prefixes[one] != prefixes[other]) {
+            return prefixes[one] < prefixes[other] ? -1 : 1;
+        }
+        return Arrays.compareUnsigned(bytes, bounds[one], bounds[one + 1], bytes, bounds[other], bounds[other + 1]);
     }
 
     private static RuntimeException duplicate(Output out, int start, int end) {

@@ -6,6 +6,7 @@ import static dev.wirecord.types.Codecs.decode;
 import static dev.wirecord.types.Codecs.encode;
 import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Sets of records, and arrays of objects. */
@@ -106,6 +108,25 @@ class StructSetsTest {
             assertEquals(copied, HexFormat.of().formatHex(gathering.toByteArray()));
             assertEquals(shuffled, decode(Blobs.class, 1, copied));
         }
+    }
+
+    @Test
+    void largeSetsWithLongCommonPrefixesAreSorted() {
+        Random random = new Random(6);
+        List<Tag> tags = new ArrayList<>();
+        TreeSet<String> sorted = new TreeSet<>();
+        while (tags.size() < 500) {
+            String name = "x".repeat(random.nextInt(12)) + random.nextInt(1000);
+            if (sorted.add("%04x".formatted(name.length()) + HexFormat.of().formatHex(name.getBytes(UTF_8)))) {
+                tags.add(tag(0, name));
+            }
+        }
+
+        assertEquals("000001f4" + String.join("", sorted), encode(new Tags(new LinkedHashSet<>(tags)), 0));
+        tags.add(tag(1, tags.get(0).name()));
+        assertEquals(
+                "tags",
+                invalid(new Tags(new LinkedHashSet<>(tags)), 0).fieldPath().orElseThrow());
     }
 
     @Test
