@@ -13,7 +13,6 @@ import dev.wirecord.processor.emit.LineSigns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.List;
 import java.util.regex.Pattern;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -32,24 +31,7 @@ final class SourceWriter {
     /** javac 17 misreads an escaped backslash after an unpaired high surrogate, but accepts the octal escape. */
     private static final Pattern SURROGATE_THEN_BACKSLASH = Pattern.compile("([\\x{d800}-\\x{dbff}])\\\\{2}");
 
-    private static final List<String> JAVA_LANG = List.of(
-            "Boolean",
-            "Byte",
-            "Character",
-            "Comparable",
-            "Double",
-            "Float",
-            "IllegalArgumentException",
-            "IllegalStateException",
-            "IndexOutOfBoundsException",
-            "Integer",
-            "Long",
-            "Override",
-            "RuntimeException",
-            "Short",
-            "String",
-            "SuppressWarnings",
-            "Throwable");
+    private static final Pattern JAVA_LANG_IMPORT = Pattern.compile("(?m)^import java\\.lang\\.(\\w+);\n");
 
     private final ProcessingEnvironment environment;
     private final Class<?> processor;
@@ -73,33 +55,42 @@ final class SourceWriter {
                     .addMember("value", "$S", processor.getName())
                     .build());
         }
-        JavaFile file = JavaFile.builder(name.packageName(), type.build())
+        TypeSpec built = type.build();
+        String printed = JavaFile.builder(name.packageName(), built)
                 .indent("    ")
-                .skipJavaLangImports(!shadowsJavaLang(name.packageName()))
-                .build();
+                .build()
+                .toString();
+        TypeScope scope = new TypeScope(elements, origins[0], name.packageName(), printed);
+        ObscuredNames repaired = new ObscuredNames(built, withoutRedundantImports(printed, scope), scope);
+        ObscuredNames.Conflict conflict = repaired.conflict().orElse(null);
+        if (conflict != null) {
+            report(origins[0], Problem.NAME_OBSCURED, conflict.reference(), conflict.obscuredBy());
+            return;
+        }
         try (Writer source = environment
                 .getFiler()
                 .createSourceFile(name.canonicalName(), origins)
                 .openWriter()) {
-            String text = LineSigns.restore(file.toString());
+            String text = LineSigns.restore(repaired.source());
             source.write(AsciiSource.of(SURROGATE_THEN_BACKSLASH.matcher(text).replaceAll("$1\\\\134")));
         } catch (FilerException e) {
-            reportTaken(name, origins[0]);
+            report(origins[0], Problem.GENERATED_NAME_TAKEN, name.simpleName(), origins[0].getSimpleName());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Whether one of java.lang's names that we use means something else in the package, unless it is imported. */
-    private boolean shadowsJavaLang(String packageName) {
-        String prefix = packageName.isEmpty() ? "" : packageName + ".";
-        return JAVA_LANG.stream().anyMatch(name -> environment.getElementUtils().getTypeElement(prefix + name) != null);
+    /** Removes the imports from {@code java.lang}, except those that a type of the file's package would shadow. */
+    private static String withoutRedundantImports(String source, TypeScope scope) {
+        String removed =
+                JAVA_LANG_IMPORT.matcher(source).replaceAll(line -> scope.isInPackage(line.group(1)) ? "$0" : "");
+        // Without any import, the empty line after the imports is redundant too.
+        return removed.replaceFirst("\\A(package \\S+\n\n)?\n", "$1");
     }
 
-    private void reportTaken(ClassName name, Element origin) {
+    private void report(Element origin, Problem problem, Object... arguments) {
         Diagnostics diagnostics = new Diagnostics();
-        diagnostics.report(
-                SourceAnchor.at(origin), Problem.GENERATED_NAME_TAKEN, name.simpleName(), origin.getSimpleName());
+        diagnostics.report(SourceAnchor.at(origin), problem, arguments);
         reporter.print(diagnostics, environment.getMessager());
     }
 }

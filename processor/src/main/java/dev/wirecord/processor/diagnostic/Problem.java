@@ -18,6 +18,8 @@ public enum Problem implements ProblemType {
     TOO_MANY_FIELDS("A record can have at most %s fields, where a long or double counts as two, and %s has %s. "
             + "Move unreleased fields into another record; moving released fields can change the wire format."),
     GENERATED_NAME_TAKEN("There is a class %s already, and the processor generates one for %s. Rename one of the two."),
+    NAME_OBSCURED("Generated code must refer to %s, but %s obscures the first part of that name. "
+            + "Rename the type or the package."),
     PROVIDER_UNLISTED(
             Kind.WARNING,
             "Module %s does not offer its codecs, and `CodecRegistry.load()` will not find them. "
