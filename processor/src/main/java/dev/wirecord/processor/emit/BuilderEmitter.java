@@ -8,12 +8,10 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.logical.About;
-import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the builder of a record: every component starts at its default. */
@@ -63,21 +61,26 @@ public final class BuilderEmitter {
         return type.addMethod(build()).addMethods(defaults.methods());
     }
 
-    /** Returns the name of a component's field. It must not obscure a class or a package that a default refers to. */
+    /**
+     * Returns the name of a component's field. The builders of parts do not exist yet, so the source writer cannot
+     * detect that a field obscures one.
+     */
     private String variable(String component) {
-        boolean isPackage = struct.fields().stream()
-                .filter(FieldModel::isConverted)
-                .flatMap(field -> Stream.concat(
-                        Stream.of("java.", "dev."),
-                        field.conversion().userClasses().stream().map(ClassName::canonicalName)))
-                .anyMatch(type -> type.startsWith(component + "."));
-        String name = component;
-        if (isPackage || Character.isUpperCase(component.charAt(0))) {
-            do {
-                name += "_" + struct.components().indexOf(component);
-            } while (struct.components().contains(name));
-        }
-        return name;
+        boolean obscures = parts.stream()
+                .anyMatch(part -> part.generatedName("Builder").simpleName().equals(component));
+        return obscures ? numbered(component) : component;
+    }
+
+    /** Returns the name of a component's setter, which must not have the signature of {@code from} or {@code equals}. */
+    private String setterName(String component) {
+        TypeName type = typeOf(component).withoutAnnotations();
+        boolean clashes = (component.equals("from") && type.equals(struct.className()))
+                || (component.equals("equals") && type.equals(ClassName.OBJECT));
+        return clashes ? numbered(component) : component;
+    }
+
+    private String numbered(String component) {
+        return new UniqueNames(struct.components(), "_" + struct.components().indexOf(component)).claim(component);
     }
 
     private boolean isLazy(String component) {
@@ -108,15 +111,14 @@ public final class BuilderEmitter {
     }
 
     private MethodSpec from() {
-        String original = struct.components().contains("original") ? "originalRecord" : "original";
         MethodSpec.Builder method = MethodSpec.methodBuilder("from")
-                .addJavadoc("Starts with the components of {@code $L}.\n", original)
+                .addJavadoc("Starts with the components of {@code original}.\n")
                 .addModifiers(Modifier.PUBLIC, Modifier.STATIC)
                 .returns(builder)
-                .addParameter(struct.className(), original)
+                .addParameter(struct.className(), "original")
                 .addCode("return new $T()", builder);
         for (String component : struct.components()) {
-            method.addCode("\n        .$N($N.$N())", component, original, component);
+            method.addCode("\n        .$N(original.$N())", setterName(component), component);
         }
         return method.addCode(";\n").build();
     }
@@ -124,11 +126,7 @@ public final class BuilderEmitter {
     /** Programs that change a part of a message would otherwise have to spell the long name of its builder. */
     private MethodSpec change(StructModel part) {
         ClassName partBuilder = part.generatedName("Builder");
-        String name = "change";
-        while (struct.components().contains(name)) {
-            name += "Part";
-        }
-        return MethodSpec.methodBuilder(name)
+        return MethodSpec.methodBuilder(new UniqueNames(struct.components(), "Part").claim("change"))
                 .addJavadoc("Starts a changed copy of {@code original}.\n")
                 .addModifiers(Modifier.PUBLIC, Modifier.STATIC)
                 .returns(partBuilder)
@@ -142,7 +140,7 @@ public final class BuilderEmitter {
                 ? "Tagged fields that the record does not know."
                 : About.describe(struct.field(component).schema());
         String variable = variable(component);
-        MethodSpec.Builder setter = MethodSpec.methodBuilder(component)
+        MethodSpec.Builder setter = MethodSpec.methodBuilder(setterName(component))
                 .addModifiers(Modifier.PUBLIC)
                 .returns(builder)
                 .addParameter(typeOf(component), variable)

@@ -12,9 +12,11 @@ import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the index of a keyed struct: a typed look-up by its map keys, on top of the ordinary list. */
@@ -55,7 +57,7 @@ public final class IndexEmitter {
                 .addMethod(lookUp("findAll", "all", list())
                         .addJavadoc("All elements with that key, in the order of the list.\n")
                         .build());
-        return isComposite() ? type.addType(key()) : type;
+        return isComposite() ? type.addType(key(type)) : type;
     }
 
     private boolean isComposite() {
@@ -64,8 +66,19 @@ public final class IndexEmitter {
 
     private TypeName keyType() {
         return isComposite()
-                ? index.nestedClass("Key")
+                ? index.nestedClass(keyName())
                 : keys.get(0).javaType().withoutAnnotations().box();
+    }
+
+    /** Returns the name of the composite key, which must not shadow a class that has no package to be qualified with. */
+    private String keyName() {
+        List<String> unqualified = Stream.concat(
+                        Stream.of(struct.className()),
+                        keys.stream().flatMap(key -> key.conversion().userClasses().stream()))
+                .filter(type -> type.packageName().isEmpty())
+                .map(type -> type.topLevelClassName().simpleName())
+                .toList();
+        return new UniqueNames(unqualified, "_").claim("Key");
     }
 
     private TypeName list() {
@@ -121,17 +134,17 @@ public final class IndexEmitter {
     }
 
     /** A composite key. It is ordered, where its parts are, so that a map of keys with one hash stays a tree. */
-    private TypeSpec key() {
+    private TypeSpec key(TypeSpec.Builder enclosing) {
         MethodSpec.Builder components = MethodSpec.constructorBuilder();
         keys.forEach(key -> components.addParameter(
                 ParameterSpec.builder(key.javaType(), key.component()).build()));
-        TypeSpec.Builder type = TypeSpec.recordBuilder("Key")
+        TypeSpec.Builder type = TypeSpec.recordBuilder(keyName())
                 .addJavadoc("What tells elements apart.\n")
                 .addModifiers(Modifier.PUBLIC)
                 .recordConstructor(components.build());
         if (keys.stream().allMatch(IndexEmitter::isComparable)) {
             type.addSuperinterface(ParameterizedTypeName.get(ClassName.get(Comparable.class), keyType()))
-                    .addMethod(compareTo());
+                    .addMethod(compareTo(enclosing));
         }
         return type.build();
     }
@@ -142,16 +155,35 @@ public final class IndexEmitter {
         return hasOwnOrder && (key.carrier() == Carrier.VALUE || key.carrier() == Carrier.BYTE_BUFFER);
     }
 
-    private MethodSpec compareTo() {
+    private MethodSpec compareTo(TypeSpec.Builder enclosing) {
         MethodSpec.Builder method = MethodSpec.methodBuilder("compareTo")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PUBLIC)
                 .returns(TypeName.INT)
                 .addParameter(keyType(), "other");
+        List<String> components = keys.stream().map(FieldModel::component).toList();
+        if (Collections.disjoint(
+                components, List.of(RuntimeNames.LIST_INDEX.canonicalName().split("\\.", -1)))) {
+            return compareComponents(method, "this");
+        }
+        // A component could obscure ListIndex or its package, and it is API. Compare outside its scope.
+        String name = new UniqueNames(components, "_").claim("compareKeys");
+        enclosing.addMethod(compareComponents(
+                MethodSpec.methodBuilder(name)
+                        .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
+                        .returns(TypeName.INT)
+                        .addParameter(keyType(), "one")
+                        .addParameter(keyType(), "other"),
+                "one"));
+        return method.addStatement("return $N(this, other)", name).build();
+    }
+
+    private MethodSpec compareComponents(MethodSpec.Builder method, String one) {
         for (int i = 0; i < keys.size(); i++) {
             CodeBlock order = CodeBlock.of(
-                    "$T.compare(this.$N, other.$N)",
+                    "$T.compare($L.$N, other.$N)",
                     RuntimeNames.LIST_INDEX,
+                    one,
                     keys.get(i).component(),
                     keys.get(i).component());
             if (i == keys.size() - 1) {

@@ -2,9 +2,9 @@ package dev.wirecord.processor.emit;
 
 import dev.wirecord.processor.model.StructModel;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The local variables that hold a struct's components while it is read: named after them, as far as nothing clashes. */
 final class LocalNames {
@@ -13,17 +13,14 @@ final class LocalNames {
             Set.of("in", "version", "length", "elements", "i", "at", "left", "tag", "end");
 
     private final Map<String, String> byComponent = new HashMap<>();
-    private final Set<String> used = new HashSet<>(TAKEN);
+    private final Map<String, String> flags = new HashMap<>();
+    private final UniqueNames scope;
 
     LocalNames(StructModel struct) {
-        used.addAll(struct.components());
+        scope = new UniqueNames(
+                Stream.concat(TAKEN.stream(), struct.components().stream()).toList(), "Value");
         for (String component : struct.components()) {
-            // A capitalized variable could obscure a class, such as List.
-            String name = Character.isUpperCase(component.charAt(0)) ? component + "_" : component;
-            while (TAKEN.contains(name) || (!name.equals(component) && !used.add(name))) {
-                name += "Value";
-            }
-            byComponent.put(component, name);
+            byComponent.put(component, TAKEN.contains(component) ? scope.claim(component) : component);
         }
     }
 
@@ -33,10 +30,6 @@ final class LocalNames {
 
     /** The variable that says whether a component has been read. */
     String flagOf(String component) {
-        String name = "has" + MethodNames.capitalised(component);
-        while (used.contains(name)) {
-            name += "Value";
-        }
-        return name;
+        return flags.computeIfAbsent(component, name -> scope.claim("has" + MethodNames.capitalised(name)));
     }
 }

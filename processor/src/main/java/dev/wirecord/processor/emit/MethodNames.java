@@ -4,10 +4,12 @@ import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import javax.lang.model.SourceVersion;
+import java.util.stream.Stream;
 
 /** The names of methods and variables in a codec. A method's name ends with the versions that it is for. */
 final class MethodNames {
@@ -16,13 +18,13 @@ final class MethodNames {
     private static final Set<String> TAKEN = Set.of("in", "out", "version", "at", "start", "array", "elements", "i");
 
     private final MessageModel message;
-    private final Set<String> structNames;
+    private final Map<StructModel, String> arrayParts = new HashMap<>();
 
     MethodNames(MessageModel message) {
         this.message = message;
-        this.structNames = message.structs().stream()
-                .map(struct -> capitalised(struct.schema().name()))
-                .collect(Collectors.toSet());
+        List<StructModel> structs = message.structs();
+        UniqueNames parts = new UniqueNames(structs.stream().map(this::part).toList(), "Of");
+        structs.forEach(struct -> arrayParts.put(struct, parts.claim(part(struct) + "Array")));
     }
 
     String read(StructModel struct, VersionSpan span) {
@@ -30,7 +32,7 @@ final class MethodNames {
     }
 
     String readArray(StructModel struct, VersionSpan span) {
-        return "read" + arrayPart(struct) + span.suffix(struct);
+        return "read" + arrayParts.get(struct) + span.suffix(struct);
     }
 
     String write(StructModel struct, VersionSpan span) {
@@ -40,15 +42,16 @@ final class MethodNames {
     /** The method for arrays whose length is compact or not; only one that differs from the message has a word for it. */
     String writeArray(StructModel struct, VersionSpan span, boolean compact) {
         String difference = compact == span.flexible() ? "" : "Classic";
-        return "write" + arrayPart(struct) + span.suffix(struct) + difference;
+        return "write" + arrayParts.get(struct) + span.suffix(struct) + difference;
     }
 
+    /** Returns the name from which the runtime's {@code FieldFinder} takes the struct's name in a stack trace. */
     String requireRepresentable(StructModel struct) {
         return "require" + part(struct) + "Representable";
     }
 
     static String isDefault(StructModel struct) {
-        return "isDefault" + capitalised(struct.schema().name());
+        return "isDefault" + struct.schema().name();
     }
 
     /** Whether the struct is the message itself, and no part of one. */
@@ -61,35 +64,34 @@ final class MethodNames {
         if (isMessage(struct)) {
             return "message";
         }
-        String name = uncapitalised(struct.schema().name());
-        boolean taken = TAKEN.contains(name)
-                || SourceVersion.isKeyword(name)
-                || struct.fields().stream().map(MethodNames::flag).anyMatch(name::equals);
-        return taken ? name + "Value" : name;
+        List<String> taken = Stream.concat(
+                        TAKEN.stream(), struct.fields().stream().map(MethodNames::flag))
+                .toList();
+        return new UniqueNames(taken, "Value")
+                .claim(uncapitalised(struct.schema().name()));
     }
 
     /** The variable that says whether a tagged field is written. */
     static String flag(FieldModel field) {
-        return "has" + capitalised(field.component());
+        // Unlike components, the names of fields differ in more than the case of their first letter.
+        return "has" + capitalised(field.schema().name());
     }
 
     /** The method that returns a value of the struct with all defaults. */
     static String defaultOf(StructModel struct) {
-        return "default" + capitalised(struct.schema().name());
+        return "default" + struct.schema().name();
     }
 
     /** The constant in which that method keeps the value. */
     static String defaultConstant(StructModel struct) {
-        return "DEFAULT_" + upperUnderscore(struct.schema().name());
+        String name = struct.schema().name();
+        // Upper case would merge other names, such as Url and URL.
+        return "DEFAULT_" + (name.matches("([A-Z][a-z][a-z0-9]*)+") ? upperUnderscore(name) : name + "_");
     }
 
+    /** Returns the struct's part of a method name. It is not capitalized, because struct names may differ only in case. */
     String part(StructModel struct) {
-        return isMessage(struct) ? "" : capitalised(struct.schema().name());
-    }
-
-    private String arrayPart(StructModel struct) {
-        String name = capitalised(struct.schema().name());
-        return structNames.contains(name + "Array") ? "ArrayOf" + name : name + "Array";
+        return isMessage(struct) ? "" : struct.schema().name();
     }
 
     static String capitalised(String name) {

@@ -9,8 +9,9 @@ import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
+import java.util.HashMap;
 import java.util.List;
-import javax.lang.model.SourceVersion;
+import java.util.Map;
 import javax.lang.model.element.Modifier;
 
 /** Emits the method that makes a message's schema: its structs as local variables, the message last. */
@@ -23,39 +24,24 @@ final class SchemaEmitter {
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
                 .returns(RuntimeNames.MESSAGE_SCHEMA);
+        UniqueNames scope = new UniqueNames(List.of(), "Struct");
+        Map<StructModel, String> locals = new HashMap<>();
         for (StructModel struct : message.schemaStructs()) {
-            String name = struct == message.body() ? localOfBody(message) : local(struct);
-            method.addStatement("$T $N = $L", RuntimeNames.STRUCT_SCHEMA, name, struct(struct));
+            String name = scope.claim(MethodNames.uncapitalised(struct.schema().name()));
+            locals.put(struct, name);
+            method.addStatement("$T $N = $L", RuntimeNames.STRUCT_SCHEMA, name, struct(struct, locals));
         }
-        return method.addStatement("return $L", message(message)).build();
+        return method.addStatement("return $L", message(message, locals)).build();
     }
 
-    private static String local(StructModel struct) {
-        String name = MethodNames.uncapitalised(struct.schema().name());
-        return SourceVersion.isKeyword(name) ? name + "Struct" : name;
-    }
-
-    /** A struct may be named like its message. */
-    private static String localOfBody(MessageModel message) {
-        List<String> others = message.schemaStructs().stream()
-                .filter(struct -> struct != message.body())
-                .map(SchemaEmitter::local)
-                .toList();
-        String name = local(message.body());
-        while (others.contains(name)) {
-            name += "Message";
-        }
-        return name;
-    }
-
-    private static CodeBlock message(MessageModel model) {
+    private static CodeBlock message(MessageModel model, Map<StructModel, String> locals) {
         MessageSchema schema = model.schema();
         List<CodeBlock> listeners = schema.listeners().stream()
                 .map(text -> CodeBlock.of("$S", text))
                 .toList();
         return CodeBlock.builder()
                 .add("schemaOf($T.of($L), ", List.class, CodeBlock.join(listeners, ", "))
-                .add("$L, $N,\n", schema.latestVersionUnstable(), localOfBody(model))
+                .add("$L, $N,\n", schema.latestVersionUnstable(), locals.get(model.body()))
                 .add("$S)", LineSigns.hide(schema.about()))
                 .build();
     }
@@ -70,19 +56,19 @@ final class SchemaEmitter {
                 : CodeBlock.of("$T.range($L, $L)", RuntimeNames.VERSIONS, versions.lowest(), versions.highest());
     }
 
-    private static CodeBlock struct(StructModel struct) {
+    private static CodeBlock struct(StructModel struct, Map<StructModel, String> locals) {
         CodeBlock.Builder code = CodeBlock.builder()
                 .add("$T.of(\n$S", RuntimeNames.STRUCT_SCHEMA, struct.schema().name());
         if (!struct.schema().versions().equals(Versions.ALL)) {
             code.add(",\n$S", struct.schema().versions());
         }
         for (FieldModel field : struct.schemaFields()) {
-            code.add(",\n").add(field(field));
+            code.add(",\n").add(field(field, locals));
         }
         return code.add(")").build();
     }
 
-    private static CodeBlock field(FieldModel model) {
+    private static CodeBlock field(FieldModel model, Map<StructModel, String> locals) {
         FieldSchema schema = model.schema();
         CodeBlock.Builder code = CodeBlock.builder()
                 .add(
@@ -90,7 +76,7 @@ final class SchemaEmitter {
                         RuntimeNames.FIELD_SCHEMA,
                         model.isArray() ? "array" : "of",
                         schema.name(),
-                        type(model))
+                        type(model, locals))
                 .add(call("versions", !schema.versions().equals(Versions.ALL), schema.versions()))
                 .add(call("nullable", !schema.nullable().isNone(), schema.nullable()))
                 .add(call("flexible", schema.flexible() != null, schema.flexible()))
@@ -117,9 +103,9 @@ final class SchemaEmitter {
     }
 
     /** The type of the field, or of its elements. */
-    private static CodeBlock type(FieldModel field) {
+    private static CodeBlock type(FieldModel field, Map<StructModel, String> locals) {
         return field.struct() != null
-                ? CodeBlock.of("$N", local(field.struct()))
+                ? CodeBlock.of("$N", locals.get(field.struct()))
                 : CodeBlock.of("$T.$L", RuntimeNames.SCALAR_TYPE, field.scalar());
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.javatypes;
 
+import static com.google.testing.compile.CompilationSubject.assertThat;
 import static dev.wirecord.processor.javatypes.Snippets.compile;
 import static dev.wirecord.processor.javatypes.Snippets.compileAs;
 import static dev.wirecord.processor.javatypes.Snippets.each;
@@ -7,11 +8,15 @@ import static dev.wirecord.processor.javatypes.Snippets.roundTrip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.testing.compile.Compilation;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.processor.fixture.Compilations;
+import dev.wirecord.processor.fixture.CompiledCode;
 import dev.wirecord.processor.fixture.Sources;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -75,6 +80,106 @@ class NameClashesTest {
     void aComponentNamedLikeAPackage() {
         String kind = "enum Kind { @KafkaCode(0) A }";
         roundTrip(compile("Kind org, org.other.Kind other", kind, Sources.source("org.other.Kind", "public " + kind)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"value", "order", "in.acme", "original"})
+    void aMessageInAPackageNamedLikeAVariable(String name) {
+        // The nested DecimalStruct of the codec makes it qualify the enum.
+        roundTrip(compileAs(
+                name + ".M",
+                "BigDecimal d, List<DecimalStruct> order, DecimalStruct original",
+                "enum DecimalStruct { @KafkaCode(0) A }"));
+    }
+
+    @Test
+    void aVariableNamedLikeAnAdapterOrALowerCaseRecord() {
+        roundTrip(compile("@KafkaField(adapter = value.class) URI u, part part, int partBuilder", """
+                record part(int id) {
+                    static int id(int other) { return other; }
+                }
+                interface value {
+                    static String toWire(URI uri) { return uri.toString(); }
+                    static URI fromWire(String text) { return URI.create(text); }
+                }
+                """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"org.example.M", "M"})
+    void anAccessorIsNotTakenForAStaticMethod(String className) {
+        roundTrip(compileAs(className, "message values", "enum message { @KafkaCode(0) A }"));
+    }
+
+    @Test
+    void theLengthOfAnArrayIsNotTakenForAConstant() {
+        roundTrip(compile("List<value> list", "enum value { @KafkaCode(0) length }"));
+    }
+
+    @Test
+    void providerReachesPackagesNamedLikeItsVariables() {
+        Compilation compilation = Compilations.compile(
+                Sources.message("a.M", "int a"), Sources.message("index.M", "int b"), Sources.message("ENTRIES.M", ""));
+        assertEquals(
+                List.of("ENTRIES.M", "a.M", "index.M"),
+                CompiledCode.of(compilation).codecs().stream()
+                        .map(codec -> codec.recordType().getName())
+                        .toList());
+    }
+
+    @Test
+    void structNamesThatDifferOnlyInCaseOrUnderscores() {
+        String names = "Url URL url U_rl UrlArray ArrayOfUrl UrlArrayOf FooBar Foo_Bar";
+        roundTrip(compile(
+                each(names, "@KafkaField(tag = %2$d) S%2$d s%2$d, List<S%2$d> l%2$d, ") + "int last",
+                each(names, "@KafkaStruct(name = \"%s\") record S%d(@KafkaField(versions = \"1+\") int a) {}")));
+    }
+
+    @Test
+    void componentNamesThatDifferOnlyInCase() {
+        roundTrip(compile("""
+                @KafkaField(tag = 0, nullable = "0+") P part,
+                @KafkaField(tag = 1, nullable = "0+", name = "Other") P Part,
+                int hasPart
+                """, "record P(int a) {}"));
+    }
+
+    @Test
+    void compositeKeysNamedLikeWhatTheIndexUses() {
+        String keys = each("ListIndex dev compareKeys one other order", "@KafkaField(mapKey = true) int %s, ");
+        roundTrip(compileAs(
+                "M",
+                "List<Key> keys, List<Row> rows",
+                "record Key(" + keys + "int a) {} record Row(" + keys + "@KafkaField(mapKey = true) Key_ k) {}"
+                        + "enum Key_ { @KafkaCode(0) A }"));
+    }
+
+    @Test
+    void settersWithTheSignatureOfFromOrEquals() {
+        Compilation compilation = compile("""
+                @KafkaField(adapter = Self.class, nullable = "0+", defaultValue = "null") M from,
+                @KafkaField(adapter = Any.class) Object equals
+                """, """
+                interface Self {
+                    static String toWire(M value) { return ""; }
+                    static M fromWire(String wire) { return new M(null, wire); }
+                }
+                interface Any {
+                    static String toWire(Object value) { return value.toString(); }
+                    static Object fromWire(String wire) { return wire; }
+                }
+                """);
+        assertThat(compilation)
+                .generatedSourceFile("org.example.MBuilder")
+                .contentsAsUtf8String()
+                .containsMatch("(?s)MBuilder from_0\\(M from\\).*MBuilder equals_1\\(Object equals\\)");
+    }
+
+    @Test
+    void anEnumInTheUnnamedPackageCannotBeNamedLikeTheCodecsField() {
+        assertThat(compileAs("M", "INSTANCE i", "enum INSTANCE { @KafkaCode(0) A }"))
+                .hadErrorContaining("[NameObscured] Generated code must refer to INSTANCE.A, but the generated field"
+                        + " INSTANCE obscures the first part of that name. Rename the type or the package.");
     }
 
     @Test
