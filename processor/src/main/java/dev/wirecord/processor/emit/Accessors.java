@@ -28,11 +28,13 @@ final class Accessors {
 
     private final MethodNames names;
     private final IdentityHashMap<FieldModel, StructModel> owners = new IdentityHashMap<>();
-    private final HelperMethods fieldMethods = new HelperMethods(List.of());
-    private final HelperMethods typeMethods = new HelperMethods(List.of());
+    private final HelperMethods fieldMethods;
+    private final HelperMethods typeMethods;
 
     Accessors(MessageModel message, MethodNames names) {
         this.names = names;
+        this.fieldMethods = new HelperMethods(names.reservedMethods());
+        this.typeMethods = new HelperMethods(fieldMethods);
         message.structs().forEach(struct -> struct.fields().forEach(field -> owners.put(field, struct)));
     }
 

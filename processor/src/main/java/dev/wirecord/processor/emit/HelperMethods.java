@@ -5,6 +5,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.CodeScope;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,16 @@ import javax.lang.model.element.Modifier;
 final class HelperMethods implements CodeScope {
 
     private final Map<String, MethodSpec> methods = new LinkedHashMap<>();
-    private final Set<String> reserved;
+    private final Set<String> taken;
 
     /** Creates an empty collection whose methods avoid the {@code reserved} names. */
     HelperMethods(Collection<String> reserved) {
-        this.reserved = Set.copyOf(reserved);
+        this.taken = new HashSet<>(reserved);
+    }
+
+    /** Creates an empty collection for the same class as {@code other}. Their methods never share a name. */
+    HelperMethods(HelperMethods other) {
+        this.taken = other.taken;
     }
 
     @Override
@@ -37,8 +43,10 @@ final class HelperMethods implements CodeScope {
             String name = i == 1 ? base.name() : base.name() + i;
             // setName resets the return type.
             MethodSpec named = method.setName(name).returns(base.returnType()).build();
-            if (!reserved.contains(name)
-                    && methods.computeIfAbsent(name, unused -> named).equals(named)) {
+            if (taken.add(name)) {
+                methods.put(name, named);
+            }
+            if (named.equals(methods.get(name))) {
                 return name;
             }
         }

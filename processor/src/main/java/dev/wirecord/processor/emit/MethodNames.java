@@ -1,9 +1,11 @@
 package dev.wirecord.processor.emit;
 
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
+import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +27,15 @@ final class MethodNames {
         List<StructModel> structs = message.structs();
         UniqueNames parts = new UniqueNames(structs.stream().map(this::part).toList(), "Of");
         structs.forEach(struct -> arrayParts.put(struct, parts.claim(part(struct) + "Array")));
+    }
+
+    /** Returns the names that helper methods must avoid, because an overload could capture a call or be ambiguous. */
+    List<String> reservedMethods() {
+        Stream<String> inherited =
+                Stream.of(MessageCodec.class.getDeclaredMethods()).map(Method::getName);
+        Stream<String> defaults =
+                message.structs().stream().flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct)));
+        return Stream.concat(inherited, defaults).toList();
     }
 
     String read(StructModel struct, VersionSpan span) {

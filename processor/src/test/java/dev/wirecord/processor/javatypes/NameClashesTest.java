@@ -117,6 +117,13 @@ class NameClashesTest {
     }
 
     @Test
+    void helperMethodsAvoidInheritedMethodsAndEachOther() {
+        roundTrip(compile(
+                "java.util.Optional<java.nio.ByteBuffer> withVersion, EncodeKind kindToWire",
+                "enum EncodeKind { @KafkaCode(0) A }"));
+    }
+
+    @Test
     void providerReachesPackagesNamedLikeItsVariables() {
         Compilation compilation = Compilations.compile(
                 Sources.message("a.M", "int a"), Sources.message("index.M", "int b"), Sources.message("ENTRIES.M", ""));
