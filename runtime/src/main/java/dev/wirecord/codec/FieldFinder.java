@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldFinder {
 
     /** How generated codecs name the method that refuses values of a struct, before anything of it is written. */
-    private static final Pattern CHECK = Pattern.compile("require(\\w*)Representable");
+    private static final Pattern CHECK = Pattern.compile("require(.*)Representable");
 
     /** A part of a path, and the struct that begins there, or null. */
     private record Step(String text, @Nullable StructSchema struct) {}

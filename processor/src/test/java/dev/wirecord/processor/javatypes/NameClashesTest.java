@@ -6,13 +6,17 @@ import static dev.wirecord.processor.javatypes.Snippets.compileAs;
 import static dev.wirecord.processor.javatypes.Snippets.each;
 import static dev.wirecord.processor.javatypes.Snippets.roundTrip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.Compilation;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
 import dev.wirecord.processor.fixture.Sources;
+import dev.wirecord.processor.fixture.Values;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
@@ -121,6 +125,21 @@ class NameClashesTest {
         roundTrip(compile(
                 "java.util.Optional<java.nio.ByteBuffer> withVersion, EncodeKind kindToWire",
                 "enum EncodeKind { @KafkaCode(0) A }"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"part", "Größe", "A$B"})
+    void errorsHaveTheFieldPathInAnyStruct(String name) {
+        CompiledCode code = CompiledCode.of(compile(name + " outer", "record " + name + "(String inner) {}"));
+        assertEquals("outer.inner", pathOfNull(code.codec("M")));
+    }
+
+    private static <T> String pathOfNull(MessageCodec<T> codec) {
+        T message = codec.recordType()
+                .cast(Values.record(codec.recordType(), outer -> Values.record(outer.getType(), inner -> null)));
+        return assertThrows(InvalidValueException.class, () -> codec.at(0).encode(message))
+                .fieldPath()
+                .orElseThrow();
     }
 
     @Test
