@@ -62,7 +62,7 @@ final class RepresentableEmitter {
             body.begin("if (out.looksForNulls())");
             refuseUsedNulls(struct, parameter, body);
         }
-        boolean refusesDrops = refuseDropped(struct, parameter, body);
+        boolean refusesDrops = refuseDropped(struct, versions, parameter, body);
         if (looksForNulls) {
             body.end();
         }
@@ -124,11 +124,11 @@ final class RepresentableEmitter {
     /**
      * Refuses what is dropped otherwise, for an output that wants everything. Whether there is such a field is returned.
      */
-    private boolean refuseDropped(StructModel struct, String parameter, MethodBody body) {
+    private boolean refuseDropped(StructModel struct, List<Integer> versions, String parameter, MethodBody body) {
         boolean isAny = false;
         for (FieldModel field : struct.fields()) {
             FieldSchema schema = field.schema();
-            if (isRequest && schema.ignorable()) {
+            if (isRequest && schema.ignorable() && !versions.stream().allMatch(schema::isPresent)) {
                 CodeBlock isDropped = CodeBlock.of(
                         "out.refusesDrops() && $L", accessors.isGiven(field, Accessors.javaValue(parameter, field)));
                 isAny |= refuse(

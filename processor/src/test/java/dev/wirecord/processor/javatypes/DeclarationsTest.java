@@ -6,6 +6,7 @@ import static dev.wirecord.processor.javatypes.Snippets.roundTrip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.testing.compile.Compilation;
+import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Sources;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -91,6 +92,18 @@ class DeclarationsTest {
         assertEquals(
                 List.of(true, false),
                 schema.fields().stream().map(FieldSchema::zeroCopy).toList());
+    }
+
+    @Test
+    void anIgnorableFieldOfARequestNeedsNoDefaultIfEveryVersionHasIt() {
+        JavaFileObject source = Sources.source("org.example.PayRequest", """
+                @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+                public record PayRequest(@KafkaField(ignorable = true) Payment payment) {
+                    sealed interface Payment {}
+                    @KafkaCode(0) record Cash() implements Payment {}
+                }
+                """);
+        assertThat(Compilations.compile(source)).succeededWithoutWarnings();
     }
 
     private static void assertOneError(String text, Compilation compilation) {
