@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-properties</artifactId>
   <name>Wirecord properties</name>
-  <description>Property tests on randomly mutated input. Never shipped.</description>
+  <description>Property tests on randomly mutated input and on generated declarations. Never shipped.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -36,6 +36,16 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-explorer</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Draws the messages. -->

@@ -25,9 +25,27 @@ final class Compilations {
 
     /** Compiles with every lint, and no warning forgiven. */
     static Compilation compile(List<JavaFileObject> sources, String... options) {
+        return compile(CLASS_PATH, sources, options);
+    }
+
+    /** Compiles like {@link #compile(List, String...)}, with a jar on the class path. */
+    static Compilation compile(Path jar, List<JavaFileObject> sources, String... options) {
+        return compile(
+                Stream.concat(CLASS_PATH.stream(), Stream.of(jar.toFile())).toList(), sources, options);
+    }
+
+    /** Compiles without the processor. */
+    static Compilation compileLibrary(List<JavaFileObject> sources) {
+        return Compiler.javac()
+                .withClasspath(CLASS_PATH)
+                .withOptions("-proc:none")
+                .compile(sources);
+    }
+
+    private static Compilation compile(List<File> classPath, List<JavaFileObject> sources, String... options) {
         return Compiler.javac()
                 .withProcessors(processors())
-                .withClasspath(CLASS_PATH)
+                .withClasspath(classPath)
                 .withOptions(Stream.concat(Stream.of("-Xlint:all", "-Werror"), Stream.of(options))
                         .toArray())
                 .compile(sources);

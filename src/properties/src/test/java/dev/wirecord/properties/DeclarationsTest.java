@@ -1,0 +1,126 @@
+package dev.wirecord.properties;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.CodecProvider;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.WirecordJson;
+import dev.wirecord.properties.ClassName.Location;
+import dev.wirecord.properties.DeclarationValues.Extra;
+import dev.wirecord.properties.JavaType.Declared;
+import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.testing.RoundTrip;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every valid declaration compiles without a warning, and its values survive the generated code in every version. */
+class DeclarationsTest {
+
+    private static final int COMPILATIONS = 4;
+    private static final int DECLARATIONS_PER_COMPILATION = 30;
+    private static final int VALUES_PER_VERSION = 10;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void randomDeclarationsCompileAndRoundTrip() {
+        Cases.check(COMPILATIONS, each -> {
+            List<Declaration> declarations = RandomDeclarations.generate(each.random(), DECLARATIONS_PER_COMPILATION);
+            try (URLClassLoader loader = compile(declarations, each)) {
+                JavaObjects objects = new JavaObjects(loader);
+                for (Declaration declaration : declarations) {
+                    each.input("the source", new DeclarationSource(declaration).toString());
+                    checkCodec(codec(declaration, loader), declaration, objects, each.random());
+                    checkCompanions(declaration, objects, each.random());
+                }
+            }
+        });
+    }
+
+    private URLClassLoader compile(List<Declaration> declarations, Case each) throws IOException {
+        try {
+            return CompiledDeclarations.compile(declarations, folder);
+        } catch (AssertionError | RuntimeException e) {
+            // All sources together are too long to print, so look for one that fails alone.
+            for (Declaration declaration : declarations) {
+                each.input("the source", new DeclarationSource(declaration).toString());
+                CompiledDeclarations.compile(List.of(declaration), folder).close();
+            }
+            each.input(
+                    "the sources, which fail only together",
+                    declarations.stream().map(DeclarationSource::new).toList().toString());
+            throw e;
+        }
+    }
+
+    private static MessageCodec<?> codec(Declaration declaration, ClassLoader loader)
+            throws ReflectiveOperationException {
+        CodecProvider provider = (CodecProvider)
+                loader.loadClass(CompiledDeclarations.PROVIDER).getConstructor().newInstance();
+        Class<?> record = declaration.body().name().load(loader);
+        return IntStream.range(0, provider.entries().size())
+                .mapToObj(provider::codec)
+                .filter(codec -> codec.recordType() == record)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static <T> void checkCodec(
+            MessageCodec<T> codec, Declaration declaration, JavaObjects objects, Random random) {
+        RoundTrip<T> roundTrip = RoundTrip.of(codec).seed(random.nextLong()).iterations(VALUES_PER_VERSION);
+        for (int version = declaration.versions().lowest();
+                version <= declaration.versions().highest();
+                version++) {
+            for (int i = 0; i < VALUES_PER_VERSION; i++) {
+                long seed = random.nextLong();
+                int valueVersion = version;
+                Function<Set<Extra>, T> values = extras -> codec.recordType()
+                        .cast(new DeclarationValues(objects, declaration, valueVersion, seed, extras)
+                                .next(declaration.body()));
+                checkValue(codec, version, values);
+                roundTrip = roundTrip.examples(values.apply(Set.of()));
+            }
+        }
+        roundTrip.check();
+    }
+
+    /** Checks one value, which {@code values} returns with the given extras. */
+    private static <T> void checkValue(MessageCodec<T> codec, int version, Function<Set<Extra>, T> values) {
+        T written = values.apply(Set.of(Extra.values()));
+        byte[] bytes = codec.at(version).encode(written);
+        assertEquals(bytes.length, codec.size(written, version), "size in version " + version);
+        assertEquals(
+                DeepText.of(values.apply(Set.of(Extra.UNKNOWN_TAGS))),
+                DeepText.of(codec.at(version).decode(bytes)),
+                "binary in version " + version);
+
+        String expected = DeepText.of(values.apply(Set.of()));
+        for (WirecordJson<T> json :
+                List.of(WirecordJson.of(codec), WirecordJson.of(codec).withEnumNames())) {
+            String text = json.toJson(written, version);
+            assertEquals(expected, DeepText.of(json.fromJson(text, version)), text + " in version " + version);
+        }
+    }
+
+    private static void checkCompanions(Declaration declaration, JavaObjects objects, Random random)
+            throws ReflectiveOperationException {
+        DeclarationValues values = new DeclarationValues(
+                objects, declaration, declaration.versions().highest(), random.nextLong(), Set.of(Extra.values()));
+        for (Declared type : declaration.types()) {
+            if (type instanceof Struct struct && struct.name().location() != Location.LIBRARY) {
+                CompanionChecks checks = new CompanionChecks(objects, struct, values.next(struct));
+                checks.checkBuilder(random);
+                checks.checkIndex();
+            }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dev.wirecord.properties;
+
+import dev.wirecord.properties.ClassName.Location;
+import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.schema.Versions;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Generates valid declarations that can be compiled together. */
+final class RandomDeclarations {
+
+    private RandomDeclarations() {}
+
+    /** Returns {@code count} declarations, each in its own packages. The first one is in the unnamed package. */
+    static List<Declaration> generate(Random random, int count) {
+        AwkwardNames names = new AwkwardNames(random);
+        return IntStream.range(0, count)
+                .mapToObj(index -> generate(random, names, index))
+                .toList();
+    }
+
+    private static Declaration generate(Random random, AwkwardNames names, int index) {
+        int lowest = random.nextInt(4) == 0 ? 1 : 0;
+        Versions versions = Versions.range(lowest, lowest + random.nextInt(4));
+        Versions flexible =
+                random.nextInt(4) == 0 ? Versions.NONE : Versions.from(random.nextInt(versions.highest() + 1));
+        boolean isRequest = random.nextInt(3) == 0;
+        RandomClassNames classNames = new RandomClassNames(random, names, index == 0, isRequest ? "Request" : "");
+        Struct body = new RandomTypes(random, names, classNames, flexible)
+                .struct(classNames.message(), new RandomTypes.Site(Location.MESSAGE_PACKAGE, versions, 0));
+        return new Declaration(body, isRequest ? 1000 + index : -1, versions, flexible);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.wirecord.properties;
+
+import dev.wirecord.properties.JavaType.EnumType;
+import dev.wirecord.properties.Scalar.Wire;
+import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Generates the fields of one record, with attributes that are valid for their types. */
+final class RandomFields {
+
+    private final Random random;
+    private final AwkwardNames names;
+    private final RandomTypes.Site site;
+    private final Versions flexible;
+    private final List<Field> fields = new ArrayList<>();
+    private final Set<String> components = new HashSet<>();
+    private final Set<String> schemaNames = new HashSet<>();
+    private int nextTag;
+
+    RandomFields(Random random, AwkwardNames names, RandomTypes.Site site, Versions flexible) {
+        this.random = random;
+        this.names = names;
+        this.site = site;
+        this.flexible = flexible;
+    }
+
+    List<Field> all() {
+        return List.copyOf(fields);
+    }
+
+    /** Adds and returns a field. {@code types} returns a type that is valid in the given message versions. */
+    Field add(Function<Versions, JavaType> types) {
+        boolean wantsTag = !flexible.isNone() && oneIn(4);
+        Versions versions = versions(wantsTag);
+        JavaType type = types.apply(versions.intersect(site.versions()));
+        Versions nullable = nullable(type, versions, wantsTag);
+        Optional<Object> defaultValue = defaultValue(type, nullable.contains(versions));
+        Field field = new Field(
+                "",
+                "",
+                type,
+                versions,
+                -1,
+                Versions.NONE,
+                nullable,
+                defaultValue,
+                absent(type, nullable),
+                false,
+                false);
+        if (!field.hasDefault() && (wantsTag || !versions.equals(Versions.ALL))) {
+            return add(types);
+        }
+        boolean isTagged = wantsTag && type != Scalar.RECORDS;
+        String component = names.newMember(components);
+        fields.add(new Field(
+                component,
+                schemaName(component),
+                type,
+                versions,
+                isTagged ? nextTag++ : -1,
+                isTagged ? laterPart(versions).intersect(flexible) : Versions.NONE,
+                nullable,
+                defaultValue,
+                field.absent(),
+                oneIn(3),
+                site.depth() > 0 && !isTagged && TypeRules.isMapKey(type) && oneIn(2)));
+        return fields.get(fields.size() - 1);
+    }
+
+    private Versions versions(boolean isOpen) {
+        int first = version();
+        return switch (random.nextInt(isOpen ? 3 : 4)) {
+            case 0, 1 -> Versions.ALL;
+            case 2 -> Versions.from(first);
+            default -> Versions.range(first, Math.max(first, version()));
+        };
+    }
+
+    /** Returns an open range that starts within {@code versions}. */
+    private Versions laterPart(Versions versions) {
+        return Versions.from(Math.min(Math.max(versions.lowest(), version()), versions.highest()));
+    }
+
+    private int version() {
+        return random.nextInt(site.versions().lowest(), site.versions().highest() + 1);
+    }
+
+    private Versions nullable(JavaType type, Versions versions, boolean isTagged) {
+        if (type == Scalar.RECORDS) {
+            // Its default is null, and a value that holds defaults must be encodable.
+            return Versions.ALL;
+        }
+        if (TypeRules.isNullableAsOptional(type)) {
+            return oneIn(3) ? Scalar.pick(random, List.of(Versions.ALL, versions)) : Versions.NONE;
+        }
+        if (TypeRules.isOptional(type) || TypeRules.isFixedSize(type) || !oneIn(3)) {
+            return Versions.NONE;
+        }
+        return isTagged || oneIn(2) ? Versions.ALL : laterPart(versions);
+    }
+
+    private Optional<Object> defaultValue(JavaType type, boolean isAlwaysNullable) {
+        if (isAlwaysNullable && oneIn(2)) {
+            return Optional.of(Field.Default.NULL);
+        }
+        if (isAlwaysNullable && TypeRules.isNullableAsOptional(type)) {
+            return Optional.empty();
+        }
+        if (type.unwrapped() instanceof EnumType enumType && oneIn(2)) {
+            return Optional.of(Scalar.pick(random, enumType.constants()));
+        }
+        return type.unwrapped() instanceof Scalar scalar
+                        && (scalar.wire == Wire.FIXED || scalar.wire == Wire.STRING)
+                        && oneIn(2)
+                ? Optional.of(scalar.next(random))
+                : Optional.empty();
+    }
+
+    private Optional<Object> absent(JavaType type, Versions nullable) {
+        JavaType present = TypeRules.isOptional(type) ? type.parts().get(0) : type;
+        if ((nullable.isNone() && !TypeRules.isOptional(type)) || !TypeRules.isFixedSize(present) || oneIn(2)) {
+            return Optional.empty();
+        }
+        return Optional.of(present.unwrapped() instanceof Scalar scalar ? scalar.next(random) : -7);
+    }
+
+    /** Returns a name if the component's own is not valid in a schema, or is taken. */
+    private String schemaName(String component) {
+        boolean isValid = component.matches("[A-Za-z][A-Za-z0-9]*|[a-z]+(_[a-z]+)+")
+                && schemaNames.add(component.replace("_", "").toLowerCase(Locale.ROOT));
+        return isValid ? "" : "Renamed" + fields.size();
+    }
+
+    private boolean oneIn(int times) {
+        return random.nextInt(times) == 0;
+    }
+}
