@@ -36,20 +36,12 @@ final class StructArrays {
         return existOf(struct) && fields(struct).stream().allMatch(FieldModel::isArray);
     }
 
-    /**
-     * A way to write an array.
-     *
-     * @param compact whether its length is compact, which depends on the struct that has it
-     * @param sorted whether it is a set
-     */
-    record Form(boolean compact, boolean sorted) {}
-
     /** Returns the forms that arrays of the struct have. */
-    List<Form> forms(StructModel struct) {
+    List<ArrayForm> forms(StructModel struct) {
         return message.structs().stream()
                 .flatMap(owner -> fields(owner, struct)
                         .filter(FieldModel::isArray)
-                        .map(field -> new Form(span.isFlexible(owner), field.isStructSet())))
+                        .map(field -> new ArrayForm(span.isFlexible(owner), field.isStructSet())))
                 .distinct()
                 .toList();
     }

@@ -3,7 +3,6 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.emit.StructArrays.Form;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -76,7 +75,7 @@ final class WriteEmitter {
     }
 
     /** The method that writes an array of structs, its length included. */
-    MethodSpec array(StructModel struct, Form form) {
+    MethodSpec array(StructModel struct, ArrayForm form) {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
@@ -114,7 +113,7 @@ final class WriteEmitter {
         return method(body, arrayMethod(struct, form), list, "array");
     }
 
-    private String arrayMethod(StructModel struct, Form form) {
+    private String arrayMethod(StructModel struct, ArrayForm form) {
         return names.writeArray(struct, span, form.compact()) + (form.sorted() ? "Sorted" : "");
     }
 
@@ -195,7 +194,7 @@ final class WriteEmitter {
                     ? statement(
                             "at = $L",
                             body.call(
-                                    arrayMethod(field.struct(), new Form(compact, field.isStructSet())),
+                                    arrayMethod(field.struct(), new ArrayForm(compact, field.isStructSet())),
                                     "out",
                                     "at",
                                     value))
