@@ -6,6 +6,7 @@ import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -31,6 +32,9 @@ final class AbsentFieldError {
                         ? Stream.of(body)
                         : nested(body)
                                 .filter(each -> each.name().equalsIgnoreCase(struct))
+                                // Older codecs capitalize the name, so an exact match is only preferred.
+                                .sorted(Comparator.comparing(
+                                        each -> !each.name().equals(struct)))
                                 .limit(1))
                 .flatMap(each -> each.fields().stream())
                 .filter(field -> !field.isPresent(version) && isAbout(error, component, field))

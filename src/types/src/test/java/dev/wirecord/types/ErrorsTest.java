@@ -12,8 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.error.UnsupportedVersionException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -101,5 +103,28 @@ class ErrorsTest {
         assertEquals(
                 List.of("while decoding Order v0"),
                 Stream.of(NEGATIVE.getSuppressed()).map(Throwable::getMessage).toList());
+    }
+
+    @KafkaStruct(name = "url")
+    record Lower(
+            @KafkaField(versions = "1+", defaultValue = "80")
+            int port) {}
+
+    @KafkaStruct(name = "Url")
+    record Upper(
+            @KafkaField(versions = "1+", defaultValue = "443")
+            int port) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Addresses(Lower lower, Upper upper) {}
+
+    @Test
+    void anAbsentFieldNamesTheDefaultOfItsOwnStruct() {
+        String message = assertThrows(
+                        UnsupportedVersionException.class,
+                        () -> Codecs.encode(new Addresses(new Lower(80), new Upper(1)), 0))
+                .getMessage();
+
+        assertTrue(message.contains("upper.port") && message.contains("443"), message);
     }
 }
