@@ -71,10 +71,10 @@ class BuildSetupsTest {
         List<String> untagged = new ArrayList<>();
         List<String> tagged = new ArrayList<>();
         for (TypeCase type : TypeCase.all()) {
-            String nullable = type.isNullable() ? "@org.jspecify.annotations.Nullable " : "";
-            untagged.add(nullable + type.field("f" + untagged.size(), ""));
+
+            untagged.add(marked(type, type.field("f" + untagged.size(), "")));
             if (type.hasDefault()) {
-                tagged.add(nullable + type.field("f" + tagged.size(), "versions = \"2+\", tag = " + tagged.size()));
+                tagged.add(marked(type, type.field("f" + tagged.size(), "versions = \"2+\", tag = " + tagged.size())));
             }
         }
         return "package org.example;\n" + TypeCase.IMPORTS
@@ -90,6 +90,11 @@ class BuildSetupsTest {
                     record Tagged(%s) {}
                 }
                 """.formatted(String.join(",\n", untagged), String.join(",\n", tagged));
+    }
+
+    private static String marked(TypeCase type, String component) {
+        String nullable = type.isNullable() ? " @org.jspecify.annotations.Nullable " : "";
+        return type.type().endsWith("[]") ? component.replaceFirst("\\[]", nullable + "[]") : nullable + component;
     }
 
     @Test

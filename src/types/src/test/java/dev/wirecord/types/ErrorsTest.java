@@ -107,11 +107,15 @@ class ErrorsTest {
 
     @KafkaStruct(name = "url")
     record Lower(
+            int id,
+
             @KafkaField(versions = "1+", defaultValue = "80")
             int port) {}
 
     @KafkaStruct(name = "Url")
     record Upper(
+            int id,
+
             @KafkaField(versions = "1+", defaultValue = "443")
             int port) {}
 
@@ -122,7 +126,7 @@ class ErrorsTest {
     void anAbsentFieldNamesTheDefaultOfItsOwnStruct() {
         String message = assertThrows(
                         UnsupportedVersionException.class,
-                        () -> Codecs.encode(new Addresses(new Lower(80), new Upper(1)), 0))
+                        () -> Codecs.encode(new Addresses(new Lower(1, 80), new Upper(2, 1)), 0))
                 .getMessage();
 
         assertTrue(message.contains("upper.port") && message.contains("443"), message);
