@@ -129,7 +129,9 @@ public interface Types {
     @KafkaUnknown
     record Unknown(TaggedFields fields) implements Payment {}
 
-    final class MoreAdapters extends Adapters {}
+    final class MoreAdapters extends Adapters {
+        private MoreAdapters() {}
+    }
 
     class Adapters {
         Adapters() {}
