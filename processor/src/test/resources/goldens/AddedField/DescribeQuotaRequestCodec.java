@@ -37,7 +37,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 901,
                 Versions.range(0, 4),
-                Versions.from(3));
+                Versions.from(3),
+                Versions.range(0, 4));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class);
     }
@@ -106,6 +107,22 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && message.timeoutMs() != 0) {
             throw UnsupportedVersionException.fieldNotInVersion("timeoutMs", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, reference, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int reference, int version) {
+        if (version == 0 && value.timeoutMs() != 0) {
+            return false;
+        }
+        if (version <= 3 && ((reference < 0 || reference >= 4)
+                && value.zone() != null && !"".equals(value.zone()))) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 911,
                 Versions.range(0, 1),
-                Versions.from(0));
+                Versions.from(0),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class);
     }
@@ -90,6 +91,18 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && (message.clients() == null || !message.clients().isEmpty())) {
             throw UnsupportedVersionException.fieldNotInVersion("clients", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+        if (version == 0 && (value.clients() == null || !value.clients().isEmpty())) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -45,7 +45,8 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 1),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(ByteBuffer.class, List.class, Records.class);
     }
@@ -124,6 +125,18 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
         if (version == 0 && message.raw() != null) {
             throw UnsupportedVersionException.fieldNotInVersion("raw", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(QuotaUpload message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(QuotaUpload value, int version) {
+        if (version == 0 && value.raw() != null) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -46,7 +46,8 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 2),
-                Versions.from(2));
+                Versions.from(2),
+                Versions.range(0, 2));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class, GateLog.Gate.class);
     }
@@ -212,6 +213,27 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
         if (out.looksForNulls()) {
             requireNonNull(car.plate(), "plate");
         }
+    }
+
+    @Override
+    protected boolean carries(GateLog message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(GateLog value, int version) {
+        if (version == 0) {
+            if (!canCarryGate(value.gate(), version)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryGate(GateLog.Gate value, int version) {
+        if (version == 0 && !"".equals(value.street())) {
+            return false;
+        }
+        return true;
     }
 
     @Override

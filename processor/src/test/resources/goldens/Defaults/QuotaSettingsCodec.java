@@ -62,7 +62,8 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 1),
-                Versions.NONE);
+                Versions.NONE,
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, UUID.class, List.class, ByteBuffer.class, QuotaSettings.Window.class);
     }
@@ -249,6 +250,60 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
      */
     private static void requireWindowRepresentable(QuotaSettings.Window window) {
         requireNonNull(window, "Window");
+    }
+
+    @Override
+    protected boolean carries(QuotaSettings message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(QuotaSettings value, int version) {
+        if (version == 0 && !value.enabled()) {
+            return false;
+        }
+        if (version == 0 && value.level() != -1) {
+            return false;
+        }
+        if (version == 0 && value.weight() != 127) {
+            return false;
+        }
+        if (version == 0 && value.attempts() != -2147483648) {
+            return false;
+        }
+        if (version == 0 && value.limit() != 9223372036854775807L) {
+            return false;
+        }
+        if (version == 0 && value.ratio() != 0.5) {
+            return false;
+        }
+        if (version == 0 && !"\"MB\"".equals(value.unit())) {
+            return false;
+        }
+        if (version == 0 && value.owner() != null) {
+            return false;
+        }
+        if (version == 0 && !Uuids.ZERO.equals(value.id())) {
+            return false;
+        }
+        if (version == 0 && !new UUID(0L, 1L).equals(value.zone())) {
+            return false;
+        }
+        if (version == 0 && (value.topics() == null || !value.topics().isEmpty())) {
+            return false;
+        }
+        if (version == 0 && value.hosts() != null) {
+            return false;
+        }
+        if (version == 0 && (value.salt() == null || value.salt().hasRemaining())) {
+            return false;
+        }
+        if (version == 0 && !isDefaultWindow(value.window())) {
+            return false;
+        }
+        if (version == 0 && value.fallback() != null) {
+            return false;
+        }
+        return true;
     }
 
     private static QuotaSettings.Window defaultWindow() {

@@ -37,7 +37,8 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
                 MessageType.HEADER,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 3),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 3));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class);
     }
@@ -102,6 +103,18 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
         if ((version == 0 || version >= 3) && (message.token() == null || message.token().length != 0)) {
             throw UnsupportedVersionException.fieldNotInVersion("token", "1-2");
         }
+    }
+
+    @Override
+    protected boolean carries(QuotaHeader message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(QuotaHeader value, int version) {
+        if ((version == 0 || version >= 3) && (value.token() == null || value.token().length != 0)) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -74,7 +74,8 @@ public final class OrderCodec extends MessageCodec<Order> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 1),
-                Versions.from(0));
+                Versions.from(0),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, Order.Card.class, Order.Cash.class, TaggedFields.class,
                 Order.OrderId.class, UUID.class, Order.Status.class, Instant.class,
@@ -318,6 +319,18 @@ public final class OrderCodec extends MessageCodec<Order> {
     private static void requireDecimalRepresentable(DecimalStruct decimal) {
         requireNonNull(decimal, "Decimal");
         requireNonNull(decimal.unscaled(), "unscaled");
+    }
+
+    @Override
+    protected boolean carries(Order message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(Order value, int version) {
+        if (version == 0 && !(value.note() != null && value.note().isEmpty())) {
+            return false;
+        }
+        return true;
     }
 
     private static Order.OrderId decodeId(UUID value) {

@@ -41,7 +41,8 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
                 MessageType.REQUEST,
                 920,
                 Versions.range(0, 1),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class);
     }

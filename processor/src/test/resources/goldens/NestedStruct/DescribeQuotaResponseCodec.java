@@ -54,7 +54,8 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 MessageType.RESPONSE,
                 905,
                 Versions.range(0, 3),
-                Versions.from(2));
+                Versions.from(2),
+                Versions.range(0, 3));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(DescribeQuotaResponse.Range.class, String.class, List.class);
     }
@@ -293,6 +294,43 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
      */
     private static void requireRangeRepresentable(DescribeQuotaResponse.Range range) {
         requireNonNull(range, "Range");
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaResponse value, int version) {
+        if (version == 0 && value.throttleTimeMs() != 0) {
+            return false;
+        }
+        if (version <= 2) {
+            for (var element1 : value.topics()) {
+                if (!canCarryTopic(element1, version)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryTopic(DescribeQuotaResponse.Topic value, int version) {
+        if (version <= 2) {
+            for (var element1 : value.partitions()) {
+                if (!canCarryPartition(element1, version)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryPartition(DescribeQuotaResponse.Partition value, int version) {
+        if (version <= 2 && value.limit() != -1L) {
+            return false;
+        }
+        return true;
     }
 
     @Override

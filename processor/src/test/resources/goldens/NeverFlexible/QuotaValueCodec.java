@@ -35,7 +35,8 @@ public final class QuotaValueCodec extends MessageCodec<QuotaValue> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 0),
-                Versions.NONE);
+                Versions.NONE,
+                Versions.range(0, 0));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class);
     }

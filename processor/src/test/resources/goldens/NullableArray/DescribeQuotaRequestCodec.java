@@ -46,7 +46,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 904,
                 Versions.range(0, 3),
-                Versions.from(2));
+                Versions.from(2),
+                Versions.range(0, 3));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class);
     }
@@ -176,6 +177,21 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (out.looksForNulls()) {
             requireNonNull(owner.name(), "name");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+        if (version == 0 && (value.partitions() == null || !value.partitions().isEmpty())) {
+            return false;
+        }
+        if (version == 1 && value.partitions() == null) {
+            return false;
+        }
+        return true;
     }
 
     /**

@@ -36,7 +36,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 903,
                 Versions.range(0, 5),
-                Versions.from(4));
+                Versions.from(4),
+                Versions.range(0, 5));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class);
     }
@@ -102,6 +103,24 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && !"home".equals(message.zone())) {
             throw UnsupportedVersionException.fieldNotInVersion("zone", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+        if (version == 0 && value.groupId() == null) {
+            return false;
+        }
+        if (version == 0 && !"home".equals(value.zone())) {
+            return false;
+        }
+        if ((version == 1 || version >= 4) && value.zone() == null) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -44,7 +44,8 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 MessageType.RESPONSE,
                 907,
                 Versions.range(0, 3),
-                Versions.from(2));
+                Versions.from(2),
+                Versions.range(0, 3));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(DescribeQuotaResponse.Quota.class);
     }
@@ -168,6 +169,21 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
      */
     private static void requireQuotaRepresentable(DescribeQuotaResponse.Quota quota) {
         requireNonNull(quota, "Quota");
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaResponse value, int version) {
+        if (version == 0 && value.former() == null) {
+            return false;
+        }
+        if (version == 0 && !isDefaultQuota(value.limit())) {
+            return false;
+        }
+        return true;
     }
 
     private static DescribeQuotaResponse.Quota defaultQuota() {

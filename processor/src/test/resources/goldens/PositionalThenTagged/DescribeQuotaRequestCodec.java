@@ -39,7 +39,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 909,
                 Versions.range(0, 4),
-                Versions.from(2));
+                Versions.from(2),
+                Versions.range(0, 4));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class);
     }
@@ -139,6 +140,18 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && message.hosts() != null) {
             throw UnsupportedVersionException.fieldNotInVersion("hosts", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+        if (version == 0 && value.hosts() != null) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -46,7 +46,8 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 1),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(List.class);
     }
@@ -151,6 +152,21 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
         }
         requireNonNull(message.samples(), "samples");
         requireNonNull(message.ids(), "ids");
+    }
+
+    @Override
+    protected boolean carries(QuotaStatistics message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(QuotaStatistics value, int version) {
+        if (version == 0 && value.offsets() != null) {
+            return false;
+        }
+        if (version == 0 && (value.ratios() == null || value.ratios().length != 0)) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 902,
                 Versions.range(2, 6),
-                Versions.NONE);
+                Versions.NONE,
+                Versions.range(2, 6));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, UUID.class);
     }
@@ -99,6 +100,24 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if ((version == 2 || version >= 6) && !Uuids.ZERO.equals(message.session())) {
             throw UnsupportedVersionException.fieldNotInVersion("session", "3-5");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, reference, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int reference, int version) {
+        if (version >= 4 && value.replicaId() != -1) {
+            return false;
+        }
+        if ((version == 2 || version >= 6) && !Uuids.ZERO.equals(value.session())) {
+            return false;
+        }
+        if (reference <= 1 && value.limit() != 0L) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -47,7 +47,8 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
                 MessageType.REQUEST,
                 906,
                 Versions.range(0, 4),
-                Versions.from(3));
+                Versions.from(3),
+                Versions.range(0, 4));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, Broker.class, List.class);
     }
@@ -206,6 +207,33 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
         if (version == 0 && brokerPlace.rack() != null) {
             throw UnsupportedVersionException.fieldNotInVersion("rack", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(MoveRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(MoveRequest value, int version) {
+        if (version == 0 && !isDefaultBrokerPlace(value.to())) {
+            return false;
+        }
+        if (version <= 1 && (value.others() == null || !value.others().isEmpty())) {
+            return false;
+        }
+        if (version == 0) {
+            if (!canCarryBrokerPlace(value.from(), version)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryBrokerPlace(Broker value, int version) {
+        if (version == 0 && value.rack() != null) {
+            return false;
+        }
+        return true;
     }
 
     private static Broker defaultBrokerPlace() {

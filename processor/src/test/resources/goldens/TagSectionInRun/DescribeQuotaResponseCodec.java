@@ -42,7 +42,8 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 MessageType.RESPONSE,
                 911,
                 Versions.range(0, 0),
-                Versions.from(0));
+                Versions.from(0),
+                Versions.range(0, 0));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(TaggedFields.class, List.class);
     }
@@ -118,6 +119,27 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         if (out.looksForNulls()) {
             requireNonNull(quota.taggedFields(), "taggedFields");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaResponse value, int version) {
+        for (var element1 : value.quotas()) {
+            if (!canCarryQuota(element1, version)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryQuota(DescribeQuotaResponse.Quota value, int version) {
+        if (!value.taggedFields().existIn(version)) {
+            return false;
+        }
+        return true;
     }
 
     @Override

@@ -56,7 +56,8 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 MessageType.RESPONSE,
                 908,
                 Versions.range(0, 2),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 2));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, List.class, DescribeQuotaResponse.Broker.class, UUID.class);
     }
@@ -286,6 +287,43 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         if (out.looksForNulls()) {
             requireNonNull(broker.rack(), "rack");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
+        return canCarry(message, reference, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaResponse value, int reference, int version) {
+        if (version == 0 && value.message() != null) {
+            return false;
+        }
+        if (version == 0 && value.limit() != -1L) {
+            return false;
+        }
+        if (version == 0 && value.exceeded()) {
+            return false;
+        }
+        if (version == 0 && (value.topics() == null || !value.topics().isEmpty())) {
+            return false;
+        }
+        if (version == 0 && value.leader() != null) {
+            return false;
+        }
+        if (version == 0 && !isDefaultBroker(value.origin())) {
+            return false;
+        }
+        if (version == 0 && (value.history() == null || value.history().length != 0)) {
+            return false;
+        }
+        if (version == 0 && ((reference < 0 || reference >= 1)
+                && value.id() != null && !Uuids.ZERO.equals(value.id()))) {
+            return false;
+        }
+        if (version <= 1 && !"".equals(value.late())) {
+            return false;
+        }
+        return true;
     }
 
     private static DescribeQuotaResponse.Broker defaultBroker() {

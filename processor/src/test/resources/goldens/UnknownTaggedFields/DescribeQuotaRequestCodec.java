@@ -43,7 +43,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 MessageType.REQUEST,
                 913,
                 Versions.range(0, 1),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 0));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, TaggedFields.class, List.class);
     }
@@ -187,6 +188,39 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && !entry.rest().isEmpty()) {
             throw UnsupportedVersionException.taggedFieldsNotInVersion("rest");
         }
+    }
+
+    @Override
+    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+        if (version == 0 && value.deadline() != 9223372036854775807L) {
+            return false;
+        }
+        if (version == 0 && !value.unknown().isEmpty()) {
+            return false;
+        }
+        if (!value.unknown().existIn(version)) {
+            return false;
+        }
+        for (var element1 : value.entries()) {
+            if (!canCarryEntry(element1, version)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean canCarryEntry(DescribeQuotaRequest.Entry value, int version) {
+        if (version == 0 && !value.rest().isEmpty()) {
+            return false;
+        }
+        if (!value.rest().existIn(version)) {
+            return false;
+        }
+        return true;
     }
 
     @Override

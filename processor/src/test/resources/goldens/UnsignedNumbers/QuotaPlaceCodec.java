@@ -40,7 +40,8 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
                 MessageType.DATA,
                 MessageSchema.NO_API_KEY,
                 Versions.range(0, 1),
-                Versions.from(1));
+                Versions.from(1),
+                Versions.range(0, 1));
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(List.class);
     }
@@ -106,6 +107,21 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
         if (version == 0 && (message.addresses() == null || !message.addresses().isEmpty())) {
             throw UnsupportedVersionException.fieldNotInVersion("addresses", "1+");
         }
+    }
+
+    @Override
+    protected boolean carries(QuotaPlace message, int version, int reference) {
+        return canCarry(message, version);
+    }
+
+    private static boolean canCarry(QuotaPlace value, int version) {
+        if (version == 0 && value.address() != 4294967295L) {
+            return false;
+        }
+        if (version == 0 && (value.addresses() == null || !value.addresses().isEmpty())) {
+            return false;
+        }
+        return true;
     }
 
     @Override

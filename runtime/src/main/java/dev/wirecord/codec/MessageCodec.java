@@ -15,6 +15,8 @@ import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes one message in all of its versions. Generated codecs extend this class. It does what is the same for
@@ -38,6 +40,9 @@ public abstract class MessageCodec<T> {
     private final Versions versions;
     private final Versions flexible;
     private final List<VersionedCodec<T>> byVersion;
+
+    // The versions without the draft, or null if the codec does not support version ranges.
+    private final @Nullable Versions stableVersions;
     private MessageSchema schema;
 
     // The size of the largest message that did not fit into its buffer, up to a limit. Later writes make that much room
@@ -45,7 +50,7 @@ public abstract class MessageCodec<T> {
     private int expectedRoom;
 
     /**
-     * Creates a codec.
+     * Creates a codec that does not support {@linkplain #lowestVersionIn version ranges}.
      *
      * @param recordType the record of the message
      * @param name the message's name in Kafka's schemas
@@ -54,9 +59,27 @@ public abstract class MessageCodec<T> {
      * @param versions the versions that the codec reads and writes
      * @param flexible the flexible versions of the message
      */
-    @SuppressWarnings("this-escape") // a VersionedCodec keeps the codec and asks it nothing yet
     protected MessageCodec(
             Class<T> recordType, String name, MessageType type, int apiKey, Versions versions, Versions flexible) {
+        this(recordType, name, type, apiKey, versions, flexible, null);
+    }
+
+    /**
+     * Creates a codec that supports {@linkplain #lowestVersionIn version ranges}, and so overrides {@link #carries} unless
+     * every version carries every value.
+     *
+     * @param stableVersions the versions that are not drafts; a schema has that fact only for requests
+     */
+    @SuppressWarnings("this-escape") // a VersionedCodec keeps the codec and asks it nothing yet
+    protected MessageCodec(
+            Class<T> recordType,
+            String name,
+            MessageType type,
+            int apiKey,
+            Versions versions,
+            Versions flexible,
+            Versions stableVersions) {
+        this.stableVersions = stableVersions;
         this.recordType = recordType;
         this.name = name;
         this.type = type;
@@ -107,6 +130,16 @@ public abstract class MessageCodec<T> {
      * returns true.
      */
     protected abstract int writeMessage(Output out, int at, T message, int version);
+
+    /**
+     * Returns whether a version carries the message without loss. For a message that no version can write, it may return
+     * either result or throw.
+     *
+     * @param reference a version whose dropped {@code ignorable} values do not count as lost, or -1 if all of them count
+     */
+    protected boolean carries(T message, int version, int reference) {
+        return true;
+    }
 
     /**
      * Rejects a null in a field that never allows it.
@@ -186,6 +219,23 @@ public abstract class MessageCodec<T> {
     }
 
     /**
+     * Returns a thread-safe function that chooses the version for {@link #encodeWithVersion}: the lowest one of the range
+     * that loses nothing of a value. A value that uses no new field therefore keeps its bytes when the record gains a
+     * version. An open range excludes a draft version.
+     *
+     * <p>If no version carries everything, {@code ignorable} values are dropped, but only those that the highest usable
+     * version drops too. Unknown tagged fields are never written in a lower version than they were read in. For a value
+     * that no version of the range can write, the function either throws as {@link #encodeWithVersion} does, or returns a
+     * version in which that call throws.
+     *
+     * @throws UnsupportedVersionException if the message does not have the range's first version or the last one of a closed
+     *     range, if an open range starts at a draft, or if the codec was generated before version ranges existed
+     */
+    public final ToIntFunction<T> lowestVersionIn(Versions range) {
+        return LowestVersion.of(this, stableVersions, range);
+    }
+
+    /**
      * Decodes what {@link #encodeWithVersion} wrote, in any version of this codec. {@code ByteBuffer}, {@code Records} and
      * {@code TaggedFields} components are views of the array, which must not be changed while they are in use. Only the
      * length of the array limits the number of list elements and tagged fields.
@@ -221,6 +271,7 @@ public abstract class MessageCodec<T> {
     /** Reads a body whose version has been checked. */
     final T readBody(Input in, int version) {
         int start = in.offset();
+        in.setMessageVersion(version);
         try {
             T message = readMessage(in, version);
             in.requireNotPassed();

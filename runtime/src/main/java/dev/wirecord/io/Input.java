@@ -28,6 +28,8 @@ public final class Input extends NumberInput {
     /** The bytes of {@link #source} from {@link #start} on, or null. Its slices need no {@code ByteBuffer} of their own. */
     private final Records sourceRecords;
 
+    private int messageVersion;
+
     Input(byte[] buffer, int start, int limit, boolean strict, ReadLimits limits) {
         super(buffer, start, limit, strict);
         this.sourceRecords = null;
@@ -76,6 +78,16 @@ public final class Input extends NumberInput {
     /** The limits that the input keeps to. */
     ReadLimits limits() {
         return limits;
+    }
+
+    /** Returns the version of the message that is being read, or 0 if no codec has set it. */
+    public int messageVersion() {
+        return messageVersion;
+    }
+
+    /** Sets the version that unknown tagged fields remember. */
+    public void setMessageVersion(int version) {
+        messageVersion = version;
     }
 
     /** Moves to an offset, as {@link #offset} counts. */

@@ -3,18 +3,28 @@ package dev.wirecord.type;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.Output;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 
 /** One tagged field or more. */
 final class SomeTaggedFields extends TaggedFields {
 
-    private SomeTaggedFields(List<TaggedField> fields) {
+    // The version in which the fields were read; 0 if the program created them.
+    private final int readVersion;
+
+    private SomeTaggedFields(List<TaggedField> fields, int readVersion) {
         super(fields);
+        this.readVersion = readVersion;
     }
 
     /** Fields in ascending order of their tags. Declared as what everybody knows, so that few programs load this class. */
-    static TaggedFields copyOf(List<TaggedField> fields) {
-        return new SomeTaggedFields(List.copyOf(fields));
+    static TaggedFields copyOf(Collection<TaggedField> fields, int readVersion) {
+        return new SomeTaggedFields(List.copyOf(fields), readVersion);
+    }
+
+    @Override
+    public boolean existIn(int version) {
+        return version >= readVersion;
     }
 
     @Override

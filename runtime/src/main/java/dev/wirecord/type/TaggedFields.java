@@ -49,7 +49,7 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
                         + " follows tag " + Integer.toUnsignedString(previous));
             }
         }
-        return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields);
+        return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields, 0);
     }
 
     /** Reads a whole tag section in which all fields are unknown. */
@@ -91,6 +91,14 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
      */
     public int put(Output out, int at, int knownTags) {
         return at;
+    }
+
+    /**
+     * Returns whether the fields may be written in a flexible version: whether they were not read in a higher one. A tag
+     * exists from some version on, so its readers reject it in lower ones. {@code equals} ignores the version.
+     */
+    public boolean existIn(int version) {
+        return true;
     }
 
     /** How many fields there are. */

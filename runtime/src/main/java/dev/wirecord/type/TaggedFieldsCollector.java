@@ -10,12 +10,14 @@ import java.util.TreeMap;
 public final class TaggedFieldsCollector {
 
     /** Nothing collected, which is where every tag section begins and almost every one ends. */
-    public static final TaggedFieldsCollector NONE = new TaggedFieldsCollector(List.of());
+    public static final TaggedFieldsCollector NONE = new TaggedFieldsCollector(List.of(), 0);
 
     private final List<TaggedField> fields;
+    private final int version;
 
-    private TaggedFieldsCollector(List<TaggedField> fields) {
+    private TaggedFieldsCollector(List<TaggedField> fields, int version) {
         this.fields = fields;
+        this.version = version;
     }
 
     /**
@@ -26,7 +28,8 @@ public final class TaggedFieldsCollector {
      * @return what holds the field: this collector, or a new one where this is {@link #NONE}
      */
     public TaggedFieldsCollector add(Input in, int tag, int endIndex) {
-        TaggedFieldsCollector collector = this == NONE ? new TaggedFieldsCollector(new ArrayList<>(1)) : this;
+        TaggedFieldsCollector collector =
+                this == NONE ? new TaggedFieldsCollector(new ArrayList<>(1), in.messageVersion()) : this;
         collector.fields.add(new TaggedField(tag, in.readUntilIndex(endIndex)));
         return collector;
     }
@@ -36,7 +39,7 @@ public final class TaggedFieldsCollector {
      * and the last field of a tag wins.
      */
     public TaggedFields toTaggedFields() {
-        return this == NONE ? TaggedFields.EMPTY : TaggedFields.of(List.copyOf(ordered()));
+        return this == NONE ? TaggedFields.EMPTY : SomeTaggedFields.copyOf(ordered(), version);
     }
 
     private Collection<TaggedField> ordered() {

@@ -47,12 +47,16 @@ public final class ModelFactory {
                 Versions.parse(message.versions().value()),
                 Versions.parse(message.flexible().value()),
                 message.listeners().value(),
-                // Kafka's generator rejects the flag on other types; the wire lock reads it from the declaration.
+                // Kafka's generator rejects the flag on other types.
                 message.type().value() == MessageType.REQUEST
                         && message.latestVersionUnstable().value(),
                 body.schema(),
                 message.body().about());
-        return new MessageModel(schema, body);
+        Versions versions = schema.versions();
+        Versions stable = message.latestVersionUnstable().value() && !versions.isNone()
+                ? versions.subtract(Versions.from(versions.highest())).orElseThrow()
+                : versions;
+        return new MessageModel(schema, body, stable);
     }
 
     /** The model of a record that occurs in messages. */

@@ -61,6 +61,12 @@ public interface Conversion {
         return LogicalType.PLAIN;
     }
 
+    /** Returns whether the value is a sealed interface that has a {@code @KafkaUnknown} record. */
+    default boolean keepsUnknownCases() {
+        return logicalType().kind() == LogicalType.Kind.UNION
+                && logicalType().unknown() == LogicalType.Unknown.PRESERVED;
+    }
+
     /** Returns the program's classes that the emitted code names. */
     default List<ClassName> userClasses() {
         return List.of();

@@ -5,7 +5,9 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.conversion.CodeScope;
+import dev.wirecord.processor.conversion.DecimalConversion;
 import dev.wirecord.processor.conversion.OptionalConversion;
+import dev.wirecord.processor.conversion.TextConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
@@ -128,7 +130,10 @@ final class Accessors {
         CodeBlock matches;
         if (field.conversion() instanceof ArrayConversion) {
             matches = CodeBlock.of("$L.length == 0", value);
+        } else if (field.conversion() instanceof DecimalConversion) {
+            matches = CodeBlock.of("$1L.signum() == 0 && $1L.scale() == 0", value);
         } else if (field.conversion() instanceof OptionalConversion
+                || field.conversion() instanceof TextConversion
                 || (field.isArray() && !(field.conversion() instanceof UserConversion))) {
             matches = CodeBlock.of("$L.isEmpty()", value);
         } else {
@@ -171,6 +176,11 @@ final class Accessors {
 
     private StructModel owner(FieldModel field) {
         return Objects.requireNonNull(owners.get(field));
+    }
+
+    /** Returns the value inside a wrapper, or the result of an adapter. */
+    CodeBlock unwrap(UserConversion conversion, CodeBlock value) {
+        return conversion.unwrap(value, typeMethods);
     }
 
     /** Returns the methods that the emitted expressions call. */

@@ -62,6 +62,7 @@ public final class CodecEmitter {
                 .addMethod(read())
                 .addMethod(write())
                 .addMethods(methods)
+                .addMethods(new CarriesEmitter(message, spans, names, accessors).methods())
                 .addMethods(int32Lists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(accessors.methods())
@@ -89,7 +90,7 @@ public final class CodecEmitter {
         return MethodSpec.constructorBuilder()
                 .addModifiers(Modifier.PRIVATE)
                 .addStatement(
-                        "super(\n$T.class,\n$S,\n$T.$L,\n$L,\n$L,\n$L)",
+                        "super(\n$T.class,\n$S,\n$T.$L,\n$L,\n$L,\n$L,\n$L)",
                         record(),
                         schema.name(),
                         RuntimeNames.MESSAGE_TYPE,
@@ -98,7 +99,8 @@ public final class CodecEmitter {
                                 ? CodeBlock.of("$T.NO_API_KEY", RuntimeNames.MESSAGE_SCHEMA)
                                 : CodeBlock.of("$L", schema.apiKey()),
                         SchemaEmitter.versions(schema.versions()),
-                        SchemaEmitter.versions(schema.flexible()))
+                        SchemaEmitter.versions(schema.flexible()),
+                        SchemaEmitter.versions(message.stableVersions()))
                 .addCode(ComponentClasses.resolve(message))
                 .build();
     }

@@ -65,6 +65,12 @@ final class MethodBody {
         return branch;
     }
 
+    /** Returns the version parameter, which the method then takes. */
+    String version() {
+        usesVersion = true;
+        return "version";
+    }
+
     /** A call of another method of the codec, with the version behind the arguments where it wants one. */
     CodeBlock call(String method, Object... arguments) {
         CodeBlock.Builder call = CodeBlock.builder().add("$L(", method);

@@ -33,8 +33,8 @@ final class MethodNames {
     List<String> reservedMethods() {
         Stream<String> inherited =
                 Stream.of(MessageCodec.class.getDeclaredMethods()).map(Method::getName);
-        Stream<String> defaults =
-                message.structs().stream().flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct)));
+        Stream<String> defaults = message.structs().stream()
+                .flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct), canCarry(struct)));
         return Stream.concat(inherited, defaults).toList();
     }
 
@@ -59,6 +59,10 @@ final class MethodNames {
     /** Returns the name from which the runtime's {@code FieldFinder} takes the struct's name in a stack trace. */
     String requireRepresentable(StructModel struct) {
         return "require" + part(struct) + "Representable";
+    }
+
+    String canCarry(StructModel struct) {
+        return "canCarry" + part(struct);
     }
 
     static String isDefault(StructModel struct) {

@@ -2,6 +2,7 @@ package dev.wirecord.processor.model;
 
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,8 +14,9 @@ import java.util.function.Function;
  *
  * @param schema the message
  * @param body its fields
+ * @param stableVersions its versions without the draft, which the schema marks only for requests
  */
-public record MessageModel(MessageSchema schema, StructModel body) {
+public record MessageModel(MessageSchema schema, StructModel body, Versions stableVersions) {
 
     /** The class that reads and writes the message. */
     public ClassName codecName() {

@@ -60,7 +60,7 @@ class VersionSpanTest {
                 false,
                 body.schema(),
                 "");
-        return VersionSpan.of(new MessageModel(schema, body));
+        return VersionSpan.of(new MessageModel(schema, body, schema.versions()));
     }
 
     private static String described(List<VersionSpan> spans) {
