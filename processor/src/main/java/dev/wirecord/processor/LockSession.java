@@ -75,7 +75,7 @@ final class LockSession {
     }
 
     /** Adds the messages. A response version is stable only once the request with its API key has it as stable. */
-    private static void addStableVersions(WireLock lock, List<ListedMessage> messages, List<ListedMessage> earlier) {
+    private void addStableVersions(WireLock lock, List<ListedMessage> messages, List<ListedMessage> earlier) {
         Map<Integer, ListedMessage> recompiled = requestsByKey(messages);
         Map<Integer, ListedMessage> requests = requestsByKey(earlier);
         requests.putAll(recompiled);
@@ -83,11 +83,15 @@ final class LockSession {
         Stream<ListedMessage> responses = earlier.stream()
                 .filter(message -> requestOf(message, recompiled).isPresent());
         Stream.concat(messages.stream(), responses).forEach(message -> {
-            int own = lock.highestStable(message.model(), message.declaration());
+            int own = lock.highestStable(message.model());
             int limit = requestOf(message, requests)
-                    .map(request -> lock.highestStable(request.model(), request.declaration()))
+                    .map(request -> lock.highestStable(request.model()))
                     .orElse(own);
-            lock.add(message.model(), message.declaration(), Math.min(own, limit));
+            lock.add(
+                    message.model(),
+                    message.declaration(),
+                    Math.min(own, limit),
+                    name -> environment.getElementUtils().getTypeElement(name) != null);
         });
     }
 
@@ -117,7 +121,9 @@ final class LockSession {
         }
         Diagnostics diagnostics = checked.checkRemoved(record -> message(record).isEmpty());
         print(diagnostics);
-        if (errorRaised || !diagnostics.isClean() || checked.isUpToDate()) {
+        if (errorRaised
+                || !diagnostics.isClean()
+                || (options.isCheckOnly() ? checked.isUpToDate() : !checked.hasUpdates())) {
             return;
         }
         if (options.isCheckOnly()) {

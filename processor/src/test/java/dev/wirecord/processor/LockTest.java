@@ -41,11 +41,11 @@ class LockTest {
         assertEquals("", workspace.compile(sources));
     }
 
-    /** The lock without its comments. */
+    /** The lock without its comments and its format line. */
     private String locked() {
         return Folders.text(lock)
                 .lines()
-                .filter(line -> !line.startsWith("#"))
+                .filter(line -> !line.startsWith("#") && !line.equals("format 2"))
                 .collect(Collectors.joining("\n"))
                 .strip();
     }
@@ -133,7 +133,9 @@ class LockTest {
                 "versions = \"0-3\", flexible = \"3+\", latestVersionUnstable = true, listeners = \"broker\"",
                 "@KafkaField(defaultValue = \"16\", ignorable = true, versions = \"0-3\") int size"));
         assertEquals(before, locked());
-        compile(quota("versions = \"0-3\", flexible = \"3+\"", "@KafkaField(defaultValue = \"16\") int renamed"));
+        String log = workspace.compile(
+                quota("versions = \"0-3\", flexible = \"3+\"", "@KafkaField(defaultValue = \"16\") int renamed"));
+        assertTrue(log.contains("Note: [LockRenamed] Field Size is now Renamed"), log);
         assertEquals(before.replace("Size", "Renamed"), locked());
     }
 

@@ -7,8 +7,8 @@ import javax.tools.Diagnostic.Kind;
 /** Collects the problems of one message, so that all of them are reported and none stops the search for more. */
 public final class Diagnostics {
 
-    /** A problem in words, and its place. */
-    record Found(SourceAnchor anchor, Kind kind, String text) {}
+    /** A problem in words, and its place; {@code isEssential} if it is reported even for a record of another module. */
+    record Found(SourceAnchor anchor, Kind kind, String text, boolean isEssential) {}
 
     // A set: a record that occurs twice in a message is checked twice, and wrong once.
     private final Set<Found> found = new LinkedHashSet<>();
@@ -24,13 +24,15 @@ public final class Diagnostics {
      * @param facts what its sentences want to know
      */
     public void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
+        // A note of the lock is about one edit, and is given once.
+        boolean isEssential = problem.kind() == Kind.ERROR || problem instanceof LockProblem;
         // What a schema has is meant, and these are still worth a note.
-        boolean isSaid = problem.kind() == Kind.ERROR
+        boolean isSaid = isEssential
                 || problem == Problem.SCHEMA_ENTITY_TYPE
                 || problem == Problem.SCHEMA_KEY_MISSING
                 || problem == Problem.DEFAULT_UNENCODABLE;
         if (isSaid || !anchor.isMeant()) {
-            found.add(new Found(anchor, problem.kind(), problem.text(anchor.place(), facts)));
+            found.add(new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.wirecord.processor.diagnostic;
 
-/** The errors of the wire lock. */
+import javax.tools.Diagnostic.Kind;
+
+/** The errors and notes of the wire lock. */
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
     LOCK_VERSIONS_REMOVED(
@@ -23,6 +25,22 @@ public enum LockProblem implements ProblemType {
             "Constant %s of %s is new, but %s. %s. Or, if all readers will be upgraded before it is written, add the line `\"%1$s\"` to the names of %5$s in the wire lock."),
     LOCK_SET_ELEMENT(
             "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s."),
+    LOCK_TAG_LAYOUT(
+            "%s is new, but its layout differs between the locked versions %s because of %s, and a released program that keeps unknown tags may write it in another version. %s."),
+    LOCK_TAG_REUSED(
+            "%s has tag %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and give the new field the next unused tag."),
+    LOCK_JAVA_TYPE(
+            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`."),
+    LOCK_RENAMED(
+            Kind.NOTE,
+            "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
+    LOCK_TAG_RESTORED(
+            Kind.NOTE,
+            "%s takes back its retired tag %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
+    LOCK_BYTES_CHANGE(
+            Kind.NOTE,
+            "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),
+    LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 and 2. Upgrade Wirecord."),
     LOCK_UNREADABLE(
             "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(
@@ -37,10 +55,21 @@ public enum LockProblem implements ProblemType {
     LOCK_FILE(
             "The wire lock %s cannot be %s: %s. Check that `-Awirecord.lock=<file>` names a file in an existing directory, and the permissions of both.");
 
+    private final Kind kind;
     private final String template;
 
     LockProblem(String template) {
+        this(Kind.ERROR, template);
+    }
+
+    LockProblem(Kind kind, String template) {
+        this.kind = kind;
         this.template = template;
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class Reporter {
         boolean isEclipse = messager.getClass().getName().startsWith("org.eclipse.");
         for (Diagnostics.Found one : diagnostics.found()) {
             boolean isForeign = !isOurs.test(one.anchor().element());
-            if ((one.kind() == Kind.ERROR || !isForeign) && printed.add(one)) {
+            if ((one.isEssential() || !isForeign) && printed.add(one)) {
                 SourceAnchor anchor = EclipsePlaces.nearest(one.anchor(), isEclipse);
                 String text = isForeign ? named(one) : one.text();
                 messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());

@@ -38,6 +38,15 @@ final class CodeLockCheck {
             } else if (!now.containsKey(code)) {
                 diagnostics.report(site.anchor(), LockProblem.LOCK_CODE_REMOVED, code, name, site.label());
                 isKept = false;
+            } else if (!name.equals(now.get(code))) {
+
+                diagnostics.report(
+                        site.anchor(),
+                        LockProblem.LOCK_RENAMED,
+                        "Code " + code + " of " + site.label() + ":",
+                        name,
+                        now.get(code),
+                        "add a new code instead");
             }
         }
         now.forEach((code, name) -> {

@@ -50,14 +50,24 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
         return scope.omittable() || !pair.locked().positional().contains(scope.versions());
     }
 
+    /** Returns the locked facts. A lock without them is assumed to match the declaration. */
+    JavaFacts releasedFacts() {
+        return (scope.hasFacts() ? pair.locked() : pair.now()).facts();
+    }
+
     /** Returns the scope of the field's struct. */
     StructScope members() {
+        JavaFacts facts = releasedFacts();
+        boolean opaque = scope.opaque() || (scope.keepsTags() && pair.locked().hasTag());
         return new StructScope(
                 path(),
                 versions(),
                 retired,
                 usesDefault() && !pair.locked().isEmptyByDefault(),
                 pair.declaration().struct().synthetic() ? this : null,
-                pair.locked().meaning().isStructSet() ? this : scope.set());
+                facts.container() == JavaFacts.Container.SET ? this : scope.set(),
+                scope.hasFacts(),
+                opaque || facts.keepsTags(),
+                opaque);
     }
 }

@@ -91,6 +91,12 @@ record LockAdvice(Versions locked, Versions declared) {
         return "Write " + versions(next()) + " without `ignorable`" + raise();
     }
 
+    /** Advises on a new tag or sealed case whose layout depends on the version. */
+    String addVarying(boolean isCase) {
+        return "Give it a record that is the same in those versions, or "
+                + (isCase ? "use it in a new field with " : "write ") + versions(next()) + raise();
+    }
+
     /** Advises on making the message flexible. */
     String becomeFlexible() {
         return "to make it flexible, write `flexible = \"" + next() + "\"`" + raise();

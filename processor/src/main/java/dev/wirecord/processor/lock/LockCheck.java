@@ -6,6 +6,7 @@ import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Compares a message with what is locked of it, version by version: what other versions are like does not matter. */
 final class LockCheck {
@@ -14,8 +15,21 @@ final class LockCheck {
 
     /** Reports each edit that changes the bytes of a locked version, where it was made, and returns what to lock. */
     static LockedMessage check(
-            LockedMessage locked, LockedMessage now, MessageDeclaration declaration, Diagnostics diagnostics) {
+            LockedMessage locked,
+            LockedMessage now,
+            MessageDeclaration declaration,
+            Predicate<String> classExists,
+            Diagnostics diagnostics) {
         Versions versions = locked.versions();
+        if (!locked.record().equals(now.record())) {
+            diagnostics.report(
+                    declaration.body().anchor(),
+                    LockProblem.LOCK_RENAMED,
+                    "Message",
+                    locked.record(),
+                    now.record(),
+                    "declare it with another API key");
+        }
         if (!now.api().equals(locked.api())) {
             SourceAnchor anchor = declaration.apiKey().written()
                     ? declaration.apiKey().anchor()
@@ -40,9 +54,17 @@ final class LockCheck {
             SourceAnchor anchor = declaration.flexible().anchor();
             changed("flexible range", locked.flexible(), now.flexible(), remedy, anchor, diagnostics);
         }
-        List<LockedField> fields = new StructLockCheck(versions, before, advice, diagnostics)
-                .check(locked.fields(), now.fields(), declaration.body(), StructScope.of(locked));
-        return new LockedMessage(now.record(), now.api(), now.versions(), now.flexible(), fields);
+        boolean keepsTags = (locked.hasFacts() ? locked : now).keepsTags();
+        List<LockedField> fields = new StructLockCheck(versions, before, advice, classExists, diagnostics)
+                .check(locked.fields(), now.fields(), declaration.body(), StructScope.of(locked, keepsTags));
+        return new LockedMessage(
+                now.record(),
+                now.api(),
+                now.versions(),
+                now.flexible(),
+                now.hasFacts(),
+                keepsTags || now.keepsTags(),
+                fields);
     }
 
     private static void reportRemovedVersions(

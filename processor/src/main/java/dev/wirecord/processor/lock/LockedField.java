@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param flexible the versions in which its length is compact, or its struct flexible; null when the message decides
  * @param defaultText its default in the words of the lock, empty for the one that its type has anyway
  * @param meaning its codes, time unit and absent value
+ * @param facts what its Java declaration does with its bytes
  * @param fields for a struct, or an array of them, what is in it
  */
 record LockedField(
@@ -30,6 +31,7 @@ record LockedField(
         Versions flexible,
         String defaultText,
         LockedMeaning meaning,
+        JavaFacts facts,
         List<LockedField> fields) {
 
     LockedField {
@@ -55,6 +57,7 @@ record LockedField(
                 flexible == null ? null : open(flexible.intersect(common), around),
                 defaultText,
                 meaning.withFallback(open(meaning.fallback().intersect(common), common)),
+                facts,
                 within(fields, common)));
     }
 
@@ -82,8 +85,16 @@ record LockedField(
         return type.startsWith("[]") || defaultText.equals("null");
     }
 
-    LockedField with(LockedMeaning newMeaning, List<LockedField> members) {
-        return new LockedField(name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, members);
+    LockedField with(LockedMeaning newMeaning, JavaFacts newFacts, List<LockedField> members) {
+        return new LockedField(
+                name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, newFacts, members);
+    }
+
+    /** Returns the fields as lock format 1 has them. */
+    static List<LockedField> withoutFacts(List<LockedField> fields) {
+        return fields.stream()
+                .map(field -> field.with(field.meaning, JavaFacts.NONE, withoutFacts(field.fields)))
+                .toList();
     }
 
     /** Returns whether the two are the same except for their names, meanings and members. */

@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.processor.conversion.AdapterNames;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -11,12 +12,14 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What of a model decides bytes. */
 final class LockedLayouts {
@@ -31,7 +34,9 @@ final class LockedLayouts {
                 api(schema),
                 schema.versions(),
                 schema.flexible(),
-                fields(message.body(), schema.flexible(), /* inSet= */ false));
+                /* hasFacts= */ true,
+                message.body().keepsTaggedFields(),
+                fields(message.body(), schema.flexible(), /* inSet= */ false, List.of()));
     }
 
     /** Formats the message type and the API key, if there is one. */
@@ -43,17 +48,29 @@ final class LockedLayouts {
     static LockedMessage clipped(LockedMessage message, Versions versions) {
         Versions flexible = message.flexible().intersects(versions) ? message.flexible() : Versions.NONE;
         return new LockedMessage(
-                message.record(), message.api(), versions, flexible, LockedField.within(message.fields(), versions));
+                message.record(),
+                message.api(),
+                versions,
+                flexible,
+                message.hasFacts(),
+                message.keepsTags(),
+                LockedField.within(message.fields(), versions));
     }
 
-    private static List<LockedField> fields(StructModel struct, Versions flexible, boolean inSet) {
-        return struct.schemaFields().stream()
-                .map(field -> field(field, struct, flexible, inSet))
-                .toList();
+    /** Returns the fields of a struct; {@code firstAdapters} are those that its holder applies to its first field. */
+    private static List<LockedField> fields(
+            StructModel struct, Versions flexible, boolean inSet, List<String> firstAdapters) {
+        List<LockedField> fields = new ArrayList<>();
+        for (FieldModel field : struct.schemaFields()) {
+            fields.add(field(field, struct, flexible, inSet, fields.isEmpty() ? firstAdapters : List.of()));
+        }
+        return fields;
     }
 
-    private static LockedField field(FieldModel field, StructModel owner, Versions flexible, boolean inSet) {
+    private static LockedField field(
+            FieldModel field, StructModel owner, Versions flexible, boolean inSet, List<String> outerAdapters) {
         FieldSchema schema = field.schema();
+        AdapterNames adapters = AdapterNames.of(field.conversion());
         String element = field.struct() == null ? field.scalar().kafkaName() : "struct";
         return new LockedField(
                 schema.name(),
@@ -65,7 +82,28 @@ final class LockedLayouts {
                 field.struct() == null ? schema.flexible() : override(field.struct(), flexible),
                 defaultText(field),
                 meaning(field, owner, inSet),
-                field.struct() == null ? List.of() : fields(field.struct(), flexible, inSet || field.isStructSet()));
+                facts(
+                        field,
+                        owner,
+                        Stream.concat(outerAdapters.stream(), adapters.own().stream())
+                                .toList()),
+                field.struct() == null
+                        ? List.of()
+                        : fields(field.struct(), flexible, inSet || field.isStructSet(), adapters.ofFirstMember()));
+    }
+
+    private static JavaFacts facts(FieldModel field, StructModel owner, List<String> adapters) {
+        LogicalType type = field.conversion().logicalType();
+        StructModel struct = field.struct();
+        return new JavaFacts(
+                owner.retired().contains(field),
+                type.isSet()
+                        ? JavaFacts.Container.SET
+                        : type.kind() == Kind.MAP ? JavaFacts.Container.MAP : JavaFacts.Container.LIST,
+                JavaFacts.isStrict(type.kind()) ? type.kind() : Kind.PLAIN,
+                adapters,
+                struct != null
+                        && (struct.synthetic() ? field.conversion().keepsUnknownCases() : struct.keepsTaggedFields()));
     }
 
     private static LockedMeaning meaning(FieldModel field, StructModel owner, boolean inSet) {
@@ -88,8 +126,7 @@ final class LockedLayouts {
                 codes,
                 new TreeSet<>(meaning.names()),
                 acceptsUnknown ? Versions.ALL : Versions.NONE,
-                meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())),
-                field.isStructSet());
+                meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
     }
 
     /** None for a struct that stays as it was before the message became flexible, and otherwise null. */

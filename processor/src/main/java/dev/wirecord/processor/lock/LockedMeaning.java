@@ -13,17 +13,11 @@ import java.util.SortedSet;
  * @param names the constants of an enum that is encoded by name
  * @param fallback the versions in which all released readers accept unknown codes
  * @param absent the value that stands for an empty optional; empty if there is none
- * @param isStructSet whether a released reader holds the structs of the array in a set
  */
 record LockedMeaning(
-        Kind kind,
-        SortedMap<Integer, String> codes,
-        SortedSet<String> names,
-        Versions fallback,
-        String absent,
-        boolean isStructSet) {
+        Kind kind, SortedMap<Integer, String> codes, SortedSet<String> names, Versions fallback, String absent) {
 
-    /** Returns whether the lock records a kind. The others follow from the layout, or share their values with it. */
+    /** Returns whether a kind is a meaning. The others follow from the layout, or are {@link JavaFacts}. */
     static boolean isRecorded(Kind kind) {
         return switch (kind) {
             case PLAIN, FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
@@ -43,27 +37,14 @@ record LockedMeaning(
     }
 
     LockedMeaning withFallback(Versions versions) {
-        return new LockedMeaning(kind, codes, names, versions, absent, isStructSet);
+        return new LockedMeaning(kind, codes, names, versions, absent);
     }
 
     /** Returns what to lock after an accepted edit of a field that is locked up to version {@code highest}. */
     LockedMeaning updatedTo(LockedMeaning now, int highest) {
-        LockedMeaning values = valuesUpdatedTo(now, highest);
-        // Released readers keep their set when the component becomes a list.
-        return new LockedMeaning(
-                values.kind,
-                values.codes,
-                values.names,
-                values.fallback,
-                values.absent,
-                isStructSet || now.isStructSet);
-    }
-
-    private LockedMeaning valuesUpdatedTo(LockedMeaning now, int highest) {
         if (now.kind == Kind.PLAIN) {
             // Released data keeps its meaning while a program forwards the plain value.
-            return new LockedMeaning(
-                    kind, codes, names, fallback, now.absent.isEmpty() ? absent : now.absent, isStructSet);
+            return new LockedMeaning(kind, codes, names, fallback, now.absent.isEmpty() ? absent : now.absent);
         }
         if (kind == Kind.PLAIN || now.fallback.isNone()) {
             return now;

@@ -12,12 +12,26 @@ import java.util.List;
  * @param api the kind of message, and its API key where it has one
  * @param versions the versions that are locked
  * @param flexible those of them, and of all to come, that are flexible
+ * @param hasFacts whether the block has {@link JavaFacts}; one of format 1 gets them when its record is next compiled
+ * @param keepsTags whether a release has kept the unknown tags of the message's body
  * @param fields its fields
  */
-record LockedMessage(String record, String api, Versions versions, Versions flexible, List<LockedField> fields) {
+record LockedMessage(
+        String record,
+        String api,
+        Versions versions,
+        Versions flexible,
+        boolean hasFacts,
+        boolean keepsTags,
+        List<LockedField> fields) {
 
     LockedMessage {
         fields = List.copyOf(fields);
+    }
+
+    /** Returns the block as lock format 1 has it. */
+    LockedMessage withoutFacts() {
+        return new LockedMessage(record, api, versions, flexible, false, false, LockedField.withoutFacts(fields));
     }
 
     /** Returns whether the message has this block's key. The keys of log records are scoped by package. */

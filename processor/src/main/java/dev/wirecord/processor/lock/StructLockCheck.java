@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Compares the fields of a record with those that are locked. */
 final class StructLockCheck {
@@ -22,13 +21,22 @@ final class StructLockCheck {
     private final LockAdvice advice;
     private final Versions flexible;
     private final Diagnostics diagnostics;
+    private final JavaFactsCheck javaFacts;
+    private final NewFieldCheck newFields;
 
     /** A check for the fields of a message that is locked in these versions, and is flexible in some of them. */
-    StructLockCheck(Versions message, Versions flexible, LockAdvice advice, Diagnostics diagnostics) {
+    StructLockCheck(
+            Versions message,
+            Versions flexible,
+            LockAdvice advice,
+            Predicate<String> classExists,
+            Diagnostics diagnostics) {
         this.message = message;
         this.advice = advice;
         this.flexible = flexible;
         this.diagnostics = diagnostics;
+        this.javaFacts = new JavaFactsCheck(advice, classExists, diagnostics);
+        this.newFields = new NewFieldCheck(message, advice, diagnostics);
     }
 
     /**
@@ -64,12 +72,10 @@ final class StructLockCheck {
             return now;
         }
         gone.forEach(field -> reportGone(field, struct, around));
-        reportNewInSet(pairs, now, struct, scope);
+        newFields.check(pairs, now, struct, scope);
         List<LockedField> updated = new ArrayList<>(now);
         for (FieldPair pair : pairs) {
-            if (pair.locked() == null) {
-                reportNew(pair, around);
-            } else {
+            if (pair.locked() != null) {
                 int index = struct.fields().indexOf(pair.declaration());
                 boolean retired = scope.retired() || struct.retired().contains(pair.declaration());
                 updated.set(index, compare(new FieldSite(pair, scope, retired), now.get(index)));
@@ -87,44 +93,6 @@ final class StructLockCheck {
         diagnostics.report(struct.anchor(), LockProblem.LOCK_FIELD_GONE, LockText.line(field), message, remedy);
     }
 
-    /** A tagged field may come at any time: readers that do not know its tag skip it (KIP-482). */
-    private void reportNew(FieldPair pair, Versions around) {
-        LockedField field = pair.now();
-        if (!field.positional().isNone()) {
-            diagnostics.report(
-                    pair.declaration().versions().anchor(),
-                    LockProblem.LOCK_FIELD_NEW,
-                    pair.declaration().component(),
-                    message,
-                    advice.add(field, around));
-        }
-    }
-
-    /** Reports new fields that released readers of a set do not see, although they may be all that distinguishes two elements. */
-    private void reportNewInSet(
-            List<FieldPair> pairs, List<LockedField> now, StructDeclaration struct, StructScope scope) {
-        FieldSite set = scope.set();
-        if (set == null || struct.synthetic() || scope.retired()) {
-            return;
-        }
-        Stream<FieldDeclaration> tagged = pairs.stream()
-                .filter(pair -> pair.locked() == null && pair.now().positional().isNone())
-                .map(FieldPair::declaration);
-        Stream<FieldDeclaration> dropped = IntStream.range(0, now.size())
-                .filter(i -> now.get(i).versions().lowest() > message.highest())
-                .mapToObj(struct.fields()::get)
-                .filter(FieldDeclaration::ignorable);
-        Stream.concat(tagged, dropped)
-                .filter(field -> !struct.retired().contains(field))
-                .forEach(field -> diagnostics.report(
-                        field.anchor(),
-                        LockProblem.LOCK_SET_ELEMENT,
-                        field.component(),
-                        set.label(),
-                        message,
-                        advice.addToSetElement()));
-    }
-
     /** Compares one field, and returns what to lock; {@code whole} has all versions and members, locked or not. */
     private LockedField compare(FieldSite site, LockedField whole) {
         LockedField locked = site.pair().locked();
@@ -137,12 +105,14 @@ final class StructLockCheck {
             return whole;
         }
         compareAttributes(site);
+        JavaFacts facts = javaFacts.check(site);
         StructDeclaration struct = site.pair().declaration().struct();
         return whole.with(
                 site.retired() && locked.meaning().kind() != Kind.PLAIN
                         ? locked.meaning()
                         : locked.meaning()
                                 .updatedTo(whole.meaning(), site.versions().highest()),
+                facts,
                 struct == null ? List.of() : check(locked.fields(), whole.fields(), struct, site.members()));
     }
 

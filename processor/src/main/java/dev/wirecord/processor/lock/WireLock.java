@@ -24,6 +24,7 @@ public final class WireLock {
 
     private final String file;
     private final SourceAnchor anchor;
+
     private final Diagnostics diagnostics;
     private final TreeMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
@@ -66,12 +67,14 @@ public final class WireLock {
      * Compares a message with the lock, and adds its new stable versions.
      *
      * @param highestStable the last version to add; higher versions that are already locked stay locked
+     * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
      */
-    public void add(MessageModel message, MessageDeclaration declaration, int highestStable) {
+    public void add(
+            MessageModel message, MessageDeclaration declaration, int highestStable, Predicate<String> classExists) {
         LockedMessage now = LockedLayouts.of(message);
         LockedMessage before = updated.get(now.record());
         if (before != null) {
-            now = LockCheck.check(before, now, declaration, diagnostics);
+            now = LockCheck.check(before, now, declaration, classExists, diagnostics);
         }
         int highest = Math.max(highestStable, highestLocked(message));
         Versions versions = highest < 0 ? Versions.NONE : now.versions().intersect(Versions.range(0, highest));
@@ -81,9 +84,8 @@ public final class WireLock {
     }
 
     /** Returns the highest version that is stable or already locked, or -1 if there is none. */
-    public int highestStable(MessageModel message, MessageDeclaration declaration) {
-        int drafts = declaration.latestVersionUnstable().value() ? 1 : 0;
-        return Math.max(message.schema().versions().highest() - drafts, highestLocked(message));
+    public int highestStable(MessageModel message) {
+        return Math.max(message.stableVersions().highest(), highestLocked(message));
     }
 
     private int highestLocked(MessageModel message) {
@@ -103,16 +105,27 @@ public final class WireLock {
         return diagnostics;
     }
 
-    /** Returns whether the file already has everything that was added. */
+    /** Returns whether the file already has everything that was added, as far as its format can record it. */
     public boolean isUpToDate() {
-        return updated.equals(locked);
+        return updated.keySet().equals(locked.keySet())
+                && updated.keySet().stream().allMatch(this::isUpToDate);
+    }
+
+    private boolean isUpToDate(String record) {
+        LockedMessage before = locked.get(record);
+        LockedMessage now = updated.get(record);
+        return before != null && before.equals(before.hasFacts() ? now : now.withoutFacts());
+    }
+
+    /** Returns whether {@link #write} would change a block, if only by migrating it from format 1. */
+    public boolean hasUpdates() {
+        return !updated.equals(locked);
     }
 
     /** Reports that the file needs an update, and returns all diagnostics so far. */
     public Diagnostics reportOutOfDate() {
-        List<String> changed = updated.keySet().stream()
-                .filter(record -> !updated.get(record).equals(locked.get(record)))
-                .toList();
+        List<String> changed =
+                updated.keySet().stream().filter(record -> !isUpToDate(record)).toList();
         String state =
                 Files.exists(Path.of(file)) ? "is out of date for " + String.join(", ", changed) : "does not exist";
         diagnostics.report(anchor, LockProblem.LOCK_OUT_OF_DATE, file, state);
@@ -124,8 +137,15 @@ public final class WireLock {
         try {
             AtomicFile.write(Path.of(file), LockText.print(updated.values()));
         } catch (IOException e) {
-            diagnostics.report(
-                    anchor, LockProblem.LOCK_FILE, file, "written", e.getClass().getSimpleName());
+            // A build with read-only sources must not fail only because its lock has format 1.
+            if (!isUpToDate()) {
+                diagnostics.report(
+                        anchor,
+                        LockProblem.LOCK_FILE,
+                        file,
+                        "written",
+                        e.getClass().getSimpleName());
+            }
         }
         return diagnostics;
     }
@@ -137,7 +157,9 @@ public final class WireLock {
     private TreeMap<String, LockedMessage> read() {
         try {
             Path path = Path.of(file);
-            return Files.exists(path) ? LockText.parse(LockEncoding.decode(Files.readAllBytes(path))) : new TreeMap<>();
+            return Files.exists(path)
+                    ? LockParser.parse(LockEncoding.decode(Files.readAllBytes(path)))
+                    : new TreeMap<>();
         } catch (LockFault e) {
             diagnostics.report(anchor, e.problem(), name(), e.line(), e.what());
         } catch (IOException | InvalidPathException e) {

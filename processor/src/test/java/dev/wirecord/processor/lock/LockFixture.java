@@ -2,6 +2,7 @@ package dev.wirecord.processor.lock;
 
 import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.processor.fixture.Workspace;
@@ -55,5 +56,14 @@ abstract class LockFixture {
 
     static void assertCompiles(Workspace workspace, JavaFileObject... sources) {
         assertEquals("", workspace.compile(sources));
+    }
+
+    /** Compiles, and expects exactly these notes, each given by its start. */
+    static void assertNotes(List<String> notes, Workspace workspace, JavaFileObject... sources) {
+        String log = workspace.compile(sources);
+        assertEquals(
+                notes.size(), log.lines().filter(line -> line.contains("[Lock")).count(), log);
+        notes.forEach(note -> assertTrue(log.contains("Note: " + note), log));
+        assertFalse(log.contains("error:") || log.contains("warning:"), log);
     }
 }

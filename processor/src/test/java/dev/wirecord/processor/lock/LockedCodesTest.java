@@ -33,7 +33,7 @@ class LockedCodesTest extends OrderFixture {
         release(with("0", kind, "#0 A, #1 B, ?"));
         assertRejected("A in s is locked with code 0, but has code 1", clean(), with("0", kind, "#1 A, #0 B, ?"));
         assertRejected("Code 1 (B) of s is locked, but was removed", clean(), with("0", kind, "#0 A, ?"));
-        release(with("0", kind, "#1 B, #0 Renamed, ?"));
+        release(with("0", kind, "#1 B, #0 Renamed, ?"), "[LockRenamed] Code 0 of s: A is now Renamed");
         assertLockContains("    0 = Renamed\n    1 = B\n");
     }
 

@@ -19,7 +19,6 @@ class LockedSetsTest extends OrderFixture {
                 clean(),
                 order("0-1", "Set<R> r", "record R(P p" + field + ") {} record P(int a) {}"));
         assertRejected("[LockSetElement]", clean(), order("0-1", "Set<R> r", nested));
-        release(order("0", "List<R> r", "record R(P p) {} record P(int a) {}"));
         assertRejected("[LockSetElement]", clean(), order("0-1", "List<R> r", nested));
     }
 
@@ -41,5 +40,13 @@ class LockedSetsTest extends OrderFixture {
                 "two elements of a Set equal",
                 clean(),
                 order("0", "Set<R> r", "record R(S s) {} enum S { #0 A, #1 B, @KafkaUnknown U }"));
+    }
+
+    @Test
+    void retiringATagInTheElementsGetsANote() throws IOException {
+        release(order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"));
+        release(
+                order("0", "Set<R> r", "record R(int a) { @KafkaRetired record Retired(@(tag = 0) int b) {} }"),
+                "[LockBytesChange] Retired.b is retired in the elements of a Set");
     }
 }

@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class LockedTypesTest extends OrderFixture {
                   B int16 0+ as error-code
                   C int64 0+ as epoch-millis absent -1 default -1
                   D []int64 0+ as duration-millis
-                  E []struct 0+
+                  E []struct 0+ map
                     Key int8 0+ as enum
                       0 = NEW
                     Value int32 0+ as epoch-days
@@ -62,7 +63,14 @@ class LockedTypesTest extends OrderFixture {
                 Map<String, Integer> g~, @(tag = 0) Optional<String> h~
                 """.replace("~", suffix));
         assertRejected("[LockOutOfDate]", clean("-Awirecord.lock.mode=check"), typed);
-        release(typed);
+        Stream<String> renames = suffix.isEmpty()
+                ? Stream.empty()
+                : Stream.of("A", "B", "C", "D", "E", "F", "G", "H")
+                        .map(name -> "[LockRenamed] Field " + name + " is now " + name + suffix);
+        Stream<String> changes = Stream.of(
+                "[LockBytesChange] b" + suffix + " became a KafkaError",
+                "[LockBytesChange] g" + suffix + " became a Map");
+        release(typed, Stream.concat(renames, changes).toArray(String[]::new));
     }
 
     @Test
@@ -89,8 +97,8 @@ class LockedTypesTest extends OrderFixture {
             throws IOException {
         release(with(typed + " c"));
         assertRejected(error, clean(), with(other + " c"));
-        release(with(plain + " renamed"));
-        release(order("0-1", plain + " c", TYPES));
+        release(with(plain + " renamed"), "[LockRenamed] Field C is now Renamed");
+        release(order("0-1", plain + " c", TYPES), "[LockRenamed] Field Renamed is now C");
         assertRejected(error, clean(), order("0-1", other + " c", TYPES));
         release(order("0-1", typed + " c", TYPES));
     }

@@ -22,6 +22,10 @@ class MovedKeyTest extends LockFixture {
         return declare(name, type + ", versions = \"0\", apiKey = " + key, components);
     }
 
+    private static List<String> renamed(String before, String after) {
+        return List.of("[LockRenamed] Message " + before + " is now " + after);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"REQUEST", "RESPONSE", "METADATA", "COORDINATOR_KEY", "COORDINATOR_VALUE"})
     void movedKeyKeepsItsLayout(String type) throws IOException {
@@ -32,7 +36,11 @@ class MovedKeyTest extends LockFixture {
         assertRejected("[LockFieldChanged]", clean(), PLAIN, changed);
         assertRejected("[LockFieldChanged]", clean(), changed);
         assertRejected("[LockFieldChanged]", incremental, changed);
-        assertCompiles(clean(), PLAIN, keyed("shop.WireRequest", type, 7, "int cents"));
+        assertNotes(
+                renamed("shop.PayRequest", "shop.WireRequest"),
+                clean(),
+                PLAIN,
+                keyed("shop.WireRequest", type, 7, "int cents"));
         assertEquals(before.replace("PayRequest", "WireRequest"), Files.readString(lock()));
     }
 
@@ -40,7 +48,10 @@ class MovedKeyTest extends LockFixture {
     void requestMovesToAnotherPackageIncrementally() throws IOException {
         Workspace workspace = clean();
         assertCompiles(workspace, keyed("shop.PayRequest", "REQUEST", 7, "int cents"));
-        assertCompiles(workspace, keyed("bank.PayRequest", "REQUEST", 7, "int cents"));
+        assertNotes(
+                renamed("shop.PayRequest", "bank.PayRequest"),
+                workspace,
+                keyed("bank.PayRequest", "REQUEST", 7, "int cents"));
         assertEquals(List.of("bank.PayRequest: request 7, versions 0, flexible none"), blocks());
     }
 
@@ -55,7 +66,7 @@ class MovedKeyTest extends LockFixture {
     @Test
     void nestedLogRecordSharesTheScopeOfItsPackage() throws IOException {
         Files.writeString(lock(), "shop.Log.Entry: metadata 7, versions 0, flexible none\n  Id int32 0+\n");
-        assertCompiles(clean(), keyed("shop.Entry", "METADATA", 7, "int id"));
+        assertNotes(renamed("shop.Log.Entry", "shop.Entry"), clean(), keyed("shop.Entry", "METADATA", 7, "int id"));
         assertEquals(List.of("shop.Entry: metadata 7, versions 0, flexible none"), blocks());
     }
 

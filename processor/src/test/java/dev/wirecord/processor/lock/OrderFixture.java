@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import javax.tools.JavaFileObject;
 
 /** Successive builds of one flexible message against one lock. */
@@ -29,9 +30,9 @@ abstract class OrderFixture extends LockFixture {
         return source("shop.Order", text.replace("@(", "@KafkaField(").replaceAll("#(-?\\d+)", "@KafkaCode($1)"));
     }
 
-    /** Compiles, and verifies that check mode accepts the resulting lock. */
-    void release(JavaFileObject order) throws IOException {
-        assertCompiles(clean(), order);
+    /** Compiles with exactly these notes, and verifies that check mode accepts the resulting lock without any. */
+    void release(JavaFileObject order, String... notes) throws IOException {
+        assertNotes(List.of(notes), clean(), order);
         assertCompiles(clean("-Awirecord.lock.mode=check", "-proc:only"), order);
     }
 

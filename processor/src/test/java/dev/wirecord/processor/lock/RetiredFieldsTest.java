@@ -6,6 +6,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,9 @@ class RetiredFieldsTest extends OrderFixture {
     }
 
     /** Decodes a discount of 50 and a tip of 2. */
-    private String readStored(JavaFileObject order) throws Exception {
+    private String readStored(JavaFileObject order, String... notes) throws Exception {
         Workspace workspace = clean();
-        assertCompiles(workspace, order);
+        assertNotes(List.of(notes), workspace, order);
         ClassLoader loader = workspace.classLoader();
         return CodecRegistry.load(loader)
                 .codec(loader.loadClass("shop.Order"))
@@ -71,9 +72,11 @@ class RetiredFieldsTest extends OrderFixture {
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
         release(retiring(DISCOUNT, TIP));
         assertRejected("Write another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
+        String[] notes =
+                retired.contains("OldTip") ? new String[] {"[LockRenamed] Field Tip is now OldTip"} : new String[0];
         assertEquals(
                 "Order[discount=50, tip=0]",
-                readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip")));
+                readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip"), notes));
     }
 
     @Test
@@ -82,5 +85,33 @@ class RetiredFieldsTest extends OrderFixture {
         release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"));
         release(order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"));
         assertRejected("[LockCodeNew]", clean(), order("0", live + ", @(tag = 2) S s", "enum S { #0 A, #1 B }"));
+    }
+
+    @Test
+    void retiredTagCannotBeGivenToAnotherField() throws IOException {
+        release(retiring(DISCOUNT, TIP));
+        assertLockContains("  Tip int32 0+ tag 1 retired\n");
+        assertRejected(
+                "[LockTagReused] tax has tag 1, which is retired, so stored values of Tip",
+                clean(),
+                order("0", DISCOUNT + ", @(tag = 1) int tax", ""));
+        assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT + ", @(tag = 1) long tax", ""));
+    }
+
+    @Test
+    void retiredFieldCanBeRestoredWithANote() throws Exception {
+        release(retiring(DISCOUNT, TIP));
+        assertEquals(
+                "Order[discount=50, tip=2]",
+                readStored(
+                        order("0", DISCOUNT + ", " + TIP, ""), "[LockTagRestored] tip takes back its retired tag 1"));
+    }
+
+    @Test
+    void retiringDoesNotHideAChangedJavaType() throws IOException {
+        String live = DISCOUNT + ", " + TIP;
+        release(order("0", live + ", @(tag = 2) double rate", ""));
+        release(retiring(live, "@(tag = 2) float rate"));
+        assertRejected("[LockJavaType]", clean(), order("0", live + ", @(tag = 2) float rate", ""));
     }
 }

@@ -65,7 +65,6 @@ class ReleasedProgramTest {
         Path classes = Compilation.in(folder, lock);
 
         assertEquals(printed(Compilation.RELEASED), run(SHOP, classes));
-        assertEquals(Files.readString(Compilation.RELEASED.resolve("wire.lock")), Files.readString(lock));
     }
 
     @Test

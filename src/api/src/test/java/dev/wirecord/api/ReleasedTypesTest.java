@@ -3,16 +3,19 @@ package dev.wirecord.api;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
 import dev.wirecord.serde.WirecordSerde;
 import java.io.IOException;
 import java.net.URL;
@@ -46,13 +49,12 @@ class ReleasedTypesTest {
             new StoredValue("invoice", "Invoice", 1),
             new StoredValue("invoice", "Invoice", 2));
 
-    private static Path rebuiltLock;
     private static Path rebuiltClasses;
     private static Path importedClasses;
 
     @BeforeAll
     static void compile(@TempDir Path directory) throws IOException {
-        rebuiltLock = Files.copy(LOCK, directory.resolve("wire.lock"));
+        Path rebuiltLock = Files.copy(LOCK, directory.resolve("wire.lock"));
         rebuiltClasses = Compilation.compile(SOURCES, directory.resolve("rebuilt"), "-Awirecord.lock=" + rebuiltLock);
 
         Path importer = Files.createDirectory(directory.resolve("importer"));
@@ -71,19 +73,8 @@ class ReleasedTypesTest {
     }
 
     @Test
-    void programIsSourceCompatibleAndKeepsItsLock() throws Exception {
+    void programIsSourceCompatible() throws Exception {
         assertEquals(ReleasedProgramTest.printed(TYPES), ReleasedProgramTest.run(BILLING, rebuiltClasses));
-        assertEquals(Files.readString(LOCK), Files.readString(rebuiltLock));
-    }
-
-    @Test
-    void lockIsUpToDateInCheckMode(@TempDir Path project) throws Exception {
-        Path lock = Files.copy(LOCK, project.resolve("wire.lock"));
-
-        Path classes = Compilation.compile(SOURCES, project, "-Awirecord.lock=" + lock, "-Awirecord.lock.mode=check");
-
-        assertEquals(ReleasedProgramTest.printed(TYPES), ReleasedProgramTest.run(BILLING, classes));
-        assertEquals(Files.readString(LOCK), Files.readString(lock));
     }
 
     @Test
@@ -94,6 +85,25 @@ class ReleasedTypesTest {
     @Test
     void rebuiltCodecsReadAndWriteStoredValues() throws Exception {
         assertStoredValuesMatchExamples(rebuiltClasses);
+    }
+
+    @Test
+    void releasedCodecsRejectAVersionRangeAndRebuiltOnesAcceptIt() throws Exception {
+        try (URLClassLoader released = loader(CLASSES);
+                URLClassLoader rebuilt = loader(rebuiltClasses)) {
+            MessageCodec<?> old = CodecRegistry.load(released).codec("Invoice");
+            var error = assertThrows(UnsupportedVersionException.class, () -> old.lowestVersionIn(Versions.ALL));
+            assertTrue(String.valueOf(error.getMessage()).contains("Recompile the record"), error.getMessage());
+
+            assertKeepsItsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), new StoredValue("invoice", "Invoice", 0));
+            assertKeepsItsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), new StoredValue("invoice", "Invoice", 2));
+        }
+    }
+
+    private static <T> void assertKeepsItsBytes(MessageCodec<T> codec, StoredValue stored) throws IOException {
+        T value = codec.decodeWithVersion(stored.bytes());
+        int version = codec.lowestVersionIn(Versions.ALL).applyAsInt(value);
+        assertArrayEquals(stored.bytes(), codec.encodeWithVersion(value, version));
     }
 
     @Test

@@ -1,0 +1,59 @@
+package dev.wirecord.processor.conversion;
+
+import com.palantir.javapoet.ClassName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The program's adapters in a conversion, from the outermost in, each as {@code Adapter(Type,TypeArgument)}.
+ *
+ * @param ofFirstMember those of a map's key or an optional's value, which the lock has on that field of the synthetic struct
+ */
+public record AdapterNames(List<String> own, List<String> ofFirstMember) {
+
+    /** Finds the adapters at any depth of a conversion. */
+    public static AdapterNames of(Conversion outermost) {
+        AdapterNames names = new AdapterNames(new ArrayList<>(), new ArrayList<>());
+        List<String> target = names.own;
+        for (Conversion each = outermost; each != null; each = inner(each)) {
+            if (each instanceof AdapterConversion adapter) {
+                target.add(name(adapter));
+            } else if (each instanceof MapConversion || each instanceof StructOptional) {
+                target = names.ofFirstMember;
+            }
+        }
+        return names;
+    }
+
+    // One class can adapt several types in different units, so the type is part of the name.
+    private static String name(AdapterConversion adapter) {
+        String type = adapter.javaClasses().isEmpty()
+                ? adapter.javaType().withoutAnnotations().box().toString().replace(" ", "")
+                : adapter.javaClasses().stream().map(ClassName::canonicalName).collect(Collectors.joining(","));
+        return adapter.owner().canonicalName() + "(" + type + ")";
+    }
+
+    private static @Nullable Conversion inner(Conversion conversion) {
+        if (conversion instanceof UserConversion user) {
+            return user.inner();
+        }
+        if (conversion instanceof OptionalConversion optional) {
+            return optional.inner();
+        }
+        if (conversion instanceof ListConversion list) {
+            return list.element();
+        }
+        if (conversion instanceof ArrayConversion array) {
+            return array.element();
+        }
+        if (conversion instanceof SetConversion set) {
+            return set.element();
+        }
+        if (conversion instanceof StructSetConversion set) {
+            return set.list();
+        }
+        return conversion instanceof MapConversion map ? map.key() : null;
+    }
+}

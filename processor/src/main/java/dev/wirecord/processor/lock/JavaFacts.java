@@ -1,0 +1,48 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What the Java declaration of a locked field does with its bytes. Lock format 1 does not have these facts.
+ *
+ * @param retired whether the field is a component of a {@code @KafkaRetired} record
+ * @param container how an array is held, which decides its order and whether it may have duplicates
+ * @param kind the {@linkplain #isStrict strict} kind of the Java type, or else {@code PLAIN}
+ * @param adapters the program's adapters, as {@code AdapterNames} has them
+ * @param keepsTags whether a release has kept the struct's unknown tags or cases, and may write them in another version
+ */
+record JavaFacts(boolean retired, Container container, Kind kind, List<String> adapters, boolean keepsTags) {
+
+    static final JavaFacts NONE = new JavaFacts(false, Container.LIST, Kind.PLAIN, List.of(), false);
+
+    /** The kinds of collection. Java arrays, and fields that are not arrays, count as lists. */
+    enum Container {
+        LIST,
+        SET,
+        MAP;
+
+        String keyword() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    JavaFacts {
+        adapters = List.copyOf(adapters);
+    }
+
+    /** Returns whether a kind rounds, normalizes or restricts its plain type, so that neither can replace the other. */
+    static boolean isStrict(Kind kind) {
+        return kind == Kind.FLOAT32 || kind == Kind.DECIMAL || kind == Kind.UNION || kind.isTimeStruct();
+    }
+
+    /** Returns what to lock after an accepted edit. Released readers still keep tags when the record no longer does. */
+    JavaFacts updatedTo(JavaFacts now) {
+        return new JavaFacts(now.retired, now.container, now.kind, now.adapters, keepsTags || now.keepsTags);
+    }
+
+    JavaFacts withRetired(boolean isRetired) {
+        return new JavaFacts(isRetired, container, kind, adapters, keepsTags);
+    }
+}

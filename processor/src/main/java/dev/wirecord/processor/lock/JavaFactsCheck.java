@@ -1,0 +1,142 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Checks the edits that keep a field's layout, but may change what programs do with its bytes. */
+final class JavaFactsCheck {
+
+    private final LockAdvice advice;
+    private final Predicate<String> classExists;
+    private final Diagnostics diagnostics;
+
+    JavaFactsCheck(LockAdvice advice, Predicate<String> classExists, Diagnostics diagnostics) {
+        this.advice = advice;
+        this.classExists = classExists;
+        this.diagnostics = diagnostics;
+    }
+
+    /** Reports errors and notes, and returns the facts to lock. */
+    JavaFacts check(FieldSite site) {
+        JavaFacts locked = site.releasedFacts();
+        JavaFacts now = site.pair().now().facts();
+        if (!site.scope().retired()) {
+            checkName(site, locked.retired() && !now.retired());
+        }
+        if (site.retired()) {
+            if (now.retired() && !locked.retired() && site.scope().set() != null) {
+                note(
+                        site,
+                        "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates");
+            }
+            // The codec skips the field, so its last live declaration is the one that matters if it is restored.
+            return locked.withRetired(now.retired());
+        }
+        checkAdapters(site, locked.adapters(), now.adapters());
+        checkContainer(site, locked.container(), now.container());
+        checkKind(site, locked.kind(), now.kind());
+        return locked.updatedTo(now);
+    }
+
+    private void checkName(FieldSite site, boolean wasRetired) {
+        LockedField locked = site.pair().locked();
+        String name = site.pair().now().name();
+        boolean isRenamed = !locked.name().equals(name);
+        if (wasRetired && isRenamed) {
+            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_REUSED, site.label(), locked.tag(), locked.name());
+        } else if (wasRetired) {
+            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), locked.tag());
+        } else if (isRenamed && !site.isSynthetic()) {
+            diagnostics.report(
+                    site.anchor(), LockProblem.LOCK_RENAMED, "Field", locked.name(), name, "add a new field instead");
+        }
+    }
+
+    private void checkAdapters(FieldSite site, List<String> locked, List<String> now) {
+        if (locked.equals(now)) {
+            return;
+        }
+        String before = locked.isEmpty() ? "none" : String.join(" ", locked);
+        String after = now.isEmpty() ? "none" : String.join(" ", now);
+        if (locked.size() == now.size() && looksRenamed(before, after)) {
+            diagnostics.report(
+                    site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, "add a new field instead");
+        } else {
+            reject(site, "adapter", before, after, "the same bytes can mean another value");
+        }
+    }
+
+    /** Returns whether the two differ only in classes that no longer exist. */
+    private boolean looksRenamed(String locked, String now) {
+        String[] before = locked.split("[ (,)]+", -1);
+        String[] after = now.split("[ (,)]+", -1);
+        return before.length == after.length
+                && IntStream.range(0, before.length)
+                        .allMatch(i -> before[i].equals(after[i]) || !classExists.test(before[i]));
+    }
+
+    private void checkContainer(FieldSite site, JavaFacts.Container locked, JavaFacts.Container now) {
+        if (locked == JavaFacts.Container.LIST && now == JavaFacts.Container.MAP) {
+            note(site, "became a Map, which sorts its entries by key and rejects duplicate keys");
+        } else if (locked != now) {
+            reject(
+                    site,
+                    "collection",
+                    locked.keyword(),
+                    now.keyword(),
+                    "they differ in their order and in the duplicates that they accept");
+        }
+    }
+
+    private void checkKind(FieldSite site, Kind locked, Kind now) {
+        LockedField before = site.pair().locked();
+        LockedField after = site.pair().now();
+        // Other members are reported as a changed layout.
+        if (locked != now && memberTypes(before).equals(memberTypes(after))) {
+            String reason =
+                    before.fields().isEmpty() ? "a float rounds the value" : "they do not accept the same values";
+            reject(site, "Java type", describe(locked, before), describe(now, before), reason);
+        }
+        if (before.meaning().kind() == Kind.PLAIN && after.meaning().kind() == Kind.ERROR_CODE) {
+            note(site, "became a KafkaError, which replaces unknown codes with UNKNOWN_SERVER_ERROR");
+        }
+    }
+
+    private static List<String> memberTypes(LockedField field) {
+        return field.fields().stream()
+                .filter(member -> !member.hasTag())
+                .map(LockedField::type)
+                .toList();
+    }
+
+    private static String describe(Kind kind, LockedField field) {
+        if (kind != Kind.PLAIN) {
+            return kind.keyword();
+        }
+        return field.fields().isEmpty() ? "float64" : "record";
+    }
+
+    private void note(FieldSite site, String what) {
+        diagnostics.report(site.anchor(), LockProblem.LOCK_BYTES_CHANGE, site.label(), what);
+    }
+
+    private void reject(FieldSite site, String what, String locked, String now, String reason) {
+        LockedField field = site.pair().locked();
+        JavaFacts facts = field.facts().updatedTo(site.pair().now().facts());
+        diagnostics.report(
+                site.anchor(),
+                LockProblem.LOCK_JAVA_TYPE,
+                what,
+                site.label(),
+                locked,
+                now,
+                reason,
+                advice.replace(site),
+                site.path(),
+                LockText.line(field.with(field.meaning(), facts, field.fields()), /* hasFacts= */ true));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.wirecord.processor.lock;
+
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the edits that keep a field's layout, but can change its bytes or values. */
+class JavaFactsTest extends OrderFixture {
+
+    private static final String MICROS = """
+            static class Micros {
+                static long toWire(Instant at) { return at.toEpochMilli() * 1000; }
+                static Instant fromWire(long micros) { return Instant.ofEpochMilli(micros / 1000); }
+            }
+            """;
+
+    private static final String TYPES = MICROS + MICROS.replace("class Micros", "class Nanos") + """
+            record Entry(String key, int value) {}
+            record Stamp(@(adapter = Micros.class) Instant key, int value) {}
+            record Parts(int scale, byte[] unscaled) {}
+            record Time(long seconds, int nanos) {}
+            record Cash() {}
+            record Cases(@(tag = 0, nullable = "0+", defaultValue = "null") Cash cash) {}
+            sealed interface Pay { #0 record Cash() implements Pay {} }
+            @KafkaValue record At(@(adapter = Micros.class) Instant value) {}
+            """;
+
+    private static JavaFileObject with(String type) {
+        return order("0", type + " a", TYPES);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Instant | @(adapter = Micros.class) Instant | adapter of a
+            long | @(adapter = Micros.class) Instant | adapter of a
+            @(adapter = Nanos.class) Instant | @(adapter = Micros.class) Instant | adapter of a
+            Instant | At | adapter of a
+            List<Instant> | List<At> | adapter of a
+            Set<Instant> | @(adapter = Micros.class) Set<Instant> | adapter of a
+            Optional<Instant> | @(adapter = Micros.class) Optional<Instant> | adapter of the value of a
+            Map<Instant, String> | Map<At, String> | adapter of the key of a
+            Map<String, Instant> | Map<String, At> | adapter of the value of a
+            List<String> | Set<String> | collection of a
+            int[] | Set<Integer> | collection of a
+            Optional<List<String>> | Optional<Set<String>> | collection of a
+            List<Entry> | Set<Entry> | collection of a
+            Set<Entry> | Map<String, Integer> | collection of a
+            double | float | Java type of a
+            List<Double> | List<Float> | Java type of a
+            OptionalDouble | Optional<Float> | Java type of the value of a
+            Parts | BigDecimal | Java type of a
+            Time | LocalDateTime | Java type of a
+            Cases | Pay | Java type of a
+            """)
+    void rejectsTheEditInBothDirections(String one, String other, String what) throws IOException {
+        for (List<String> edit : List.of(List.of(one, other), List.of(other, one))) {
+            Files.deleteIfExists(lock());
+            release(with(edit.get(0)));
+            assertRejected("[LockJavaType] The " + what + " is locked as", clean(), with(edit.get(1)));
+        }
+    }
+
+    @Test
+    void aListBecomesAMapWithANoteButNotTheReverse() throws IOException {
+        release(with("List<Stamp>"));
+        release(with("Map<At, Integer>"), "[LockBytesChange] a became a Map");
+
+        assertRejected("The collection of a is locked as map, but is now list", clean(), with("List<Stamp>"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            @(adapter = Micros.class) Instant | At
+            @(adapter = Micros.class) List<Instant> | At[]
+            Set<Long> | Set<Instant>
+            Map<String, Long> | Map<String, Duration>
+            float | Float
+            """)
+    void acceptsEditsThatChangeNothing(String one, String other) throws IOException {
+        release(with(one));
+        release(with(other));
+        release(with(one));
+    }
+
+    @Test
+    void aRenamedAdapterGetsANote() throws IOException {
+        String component = "@(adapter = Micros.class) Instant a";
+        release(order("0", component, MICROS));
+        release(
+                order("0", component.replace("Micros", "Times"), MICROS.replace("Micros", "Times")),
+                "[LockRenamed] Adapter shop.Order.Micros(java.time.Instant) is now shop.Order.Times(java.time.Instant)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Instant | @(adapter = Micros.class) Instant
+            @(adapter = Micros.class) Instant | Instant
+            List<String> | Set<String>
+            Set<String> | List<String>
+            double | float
+            float | double
+            LocalDateTime | Time
+            """)
+    void theLineThatTheErrorSuggestsOverridesTheCheck(String before, String after) throws IOException {
+        release(with(before));
+        String log = clean().compile(with(after));
+        Matcher line = Pattern.compile("change the line of shop.Order.A in the wire lock to `(.*)`")
+                .matcher(log);
+        assertTrue(line.find(), log);
+
+        Files.writeString(
+                lock(),
+                Files.readString(lock()).replaceFirst("(?m)^  A .*", Matcher.quoteReplacement("  " + line.group(1))));
+
+        release(with(after));
+    }
+
+    @Test
+    void aRenameInAnotherModuleGetsItsNote() throws IOException {
+        JavaFileObject message = order("0", "bank.Contact contact", "");
+        for (String name : List.of("email", "phone")) {
+            Workspace library = new Workspace(Files.createTempDirectory(folder, "library"));
+            assertCompiles(library, source("bank.Contact", "public record Contact(String " + name + ") {}"));
+            assertNotes(
+                    name.equals("email") ? List.of() : List.of("[LockRenamed] bank.Contact: Field Email is now Phone"),
+                    clean().with(library),
+                    message);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+
+/** Tests the migration from lock format 1 to format 2. */
+class LockFormatTest extends OrderFixture {
+
+    private static final String ORDER = """
+            shop.Order: data, versions 0, flexible 0+
+              Labels []string 0+
+              Rate float64 0+
+              Time struct 0+ as local-date-time
+                Seconds int64 0+
+                Nanos int32 0+
+              Tip int32 0+ tag 0
+            """;
+
+    private static final String OTHER = """
+            shop.Other: data, versions 0, flexible none
+              Ids []int32 0+
+            """;
+
+    private static final String COMPONENTS = "Set<String> labels, float rate, Time time, TaggedFields rest";
+    private static final String NESTED =
+            "record Time(long seconds, int nanos) {} @KafkaRetired record Retired(@(tag = 0) int tip) {}";
+    private static final JavaFileObject SOURCE = order("0", COMPONENTS, NESTED);
+
+    @Test
+    void checkModeAcceptsFormat1AndLeavesIt() throws IOException {
+        Files.writeString(lock(), ORDER);
+
+        assertCompiles(clean("-Awirecord.lock.mode=check"), SOURCE);
+
+        assertEquals(ORDER, Files.readString(lock()));
+        assertRejected("[LockOutOfDate]", clean("-Awirecord.lock.mode=check"), order("0-1", COMPONENTS, NESTED));
+    }
+
+    @Test
+    void updateModeAddsTheFactsAndThenChecksThem() throws IOException {
+        Files.writeString(lock(), ORDER);
+
+        release(SOURCE);
+
+        assertLockContains("""
+                format 2
+
+                shop.Order: data, versions 0, flexible 0+, keeps-tags
+                  Labels []string 0+ set
+                  Rate float64 0+ as float32
+                  Time struct 0+ record as local-date-time
+                    Seconds int64 0+
+                    Nanos int32 0+
+                  Tip int32 0+ tag 0 retired
+                """);
+        assertRejected("[LockJavaType]", clean(), order("0", COMPONENTS.replace("Set", "List"), NESTED));
+    }
+
+    @Test
+    void aBlockOutsideAnIncrementalBuildMigratesLater() throws IOException {
+        JavaFileObject other = declare("shop.Other", "DATA, versions = \"0\"", "java.util.Set<Integer> ids");
+        Workspace incremental = clean();
+        assertCompiles(incremental, SOURCE, other);
+        Files.writeString(lock(), ORDER + OTHER);
+
+        assertCompiles(incremental, SOURCE);
+        assertLockContains("shop.Other: data, versions 0, flexible none, format 1\n  Ids []int32 0+\n");
+        assertCompiles(clean("-Awirecord.lock.mode=check"), SOURCE, other);
+
+        assertCompiles(incremental, other);
+        assertLockContains("shop.Other: data, versions 0, flexible none\n  Ids []int32 0+ set\n");
+    }
+
+    @Test
+    void factsWithoutTheFormatLineAreAnError() throws IOException {
+        release(SOURCE);
+        editLock("format 2\n", "");
+
+        assertRejected("[LockUnreadable]", clean(), SOURCE);
+    }
+
+    @Test
+    void aLaterFormatIsAnError() throws IOException {
+        release(SOURCE);
+        editLock("format 2\n", "format 3\n");
+
+        assertRejected("[LockFormat] Line 2 of wire.lock declares format 3", clean(), SOURCE);
+    }
+}

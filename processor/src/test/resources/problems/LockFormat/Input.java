@@ -1,0 +1,11 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+    record Order(
+ // ^ [LockFormat] Line 1 of wire.lock declares format 3, but this processor reads formats 1 and 2. Upgrade Wirecord.
+            int id) {}
+}
