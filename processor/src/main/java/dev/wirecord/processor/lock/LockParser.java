@@ -117,7 +117,9 @@ final class LockParser {
         Versions tagged = parts.group(6) != null ? range(parts.group(6)) : hasTag ? versions : Versions.NONE;
         Versions nullable = parts.group(7) == null ? Versions.NONE : range(parts.group(7));
         Versions flexible = parts.group(8) == null ? null : range(parts.group(8));
-        int tag = hasTag ? number(parts.group(5)) : FieldSchema.NO_TAG;
+        int number = hasTag ? number(parts.group(5)) : FieldSchema.NO_TAG;
+        // Format 1 has "tag 0 in none" for a field that is tagged only in a draft.
+        int tag = tagged.isNone() ? FieldSchema.NO_TAG : number;
         Kind written = parts.group("kind") == null ? Kind.PLAIN : kind(parts.group("kind"));
         Kind kind = LockedMeaning.isRecorded(written) ? written : Kind.PLAIN;
         JavaFacts facts = facts(parts, written);

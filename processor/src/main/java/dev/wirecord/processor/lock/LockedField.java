@@ -51,7 +51,7 @@ record LockedField(
                 name,
                 type,
                 open(common, around),
-                tag,
+                tagged.intersects(around) ? tag : FieldSchema.NO_TAG,
                 open(tagged.intersect(around), around),
                 open(nullable.intersect(common), around),
                 flexible == null ? null : open(flexible.intersect(common), around),

@@ -176,4 +176,18 @@ class LockedTypesTest extends OrderFixture {
         release(order("0", released, ""));
         assertRejected("[LockFieldChanged]", clean(), order("0", edited, ""));
     }
+
+    @Test
+    void aReleasedFieldCanBecomeTaggedInANewVersion() throws IOException {
+        String tagged = "@(versions = \"0+\", tagged = \"1+\", tag = 0) int a";
+        release(order("0", "int a", ""));
+        release(order("0-1", true, tagged, ""));
+
+        editLock("format 2\n", "");
+        editLock("A int32 0+", "A int32 0+ tag 0 in none");
+        assertCompiles(clean("-Awirecord.lock.mode=check"), order("0-1", true, tagged, ""));
+
+        release(order("0-1", tagged, ""));
+        assertLockContains("  A int32 0+ tag 0 in 1+\n");
+    }
 }
