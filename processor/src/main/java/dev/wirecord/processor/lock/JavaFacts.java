@@ -32,9 +32,13 @@ record JavaFacts(boolean retired, Container container, Kind kind, List<String> a
         adapters = List.copyOf(adapters);
     }
 
-    /** Returns whether a kind rounds, normalizes or restricts its plain type, so that neither can replace the other. */
+    /** Returns whether a kind rounds, normalizes or restricts its plain type, so that replacing either is reported. */
     static boolean isStrict(Kind kind) {
-        return kind == Kind.FLOAT32 || kind == Kind.DECIMAL || kind == Kind.UNION || kind.isTimeStruct();
+        return kind == Kind.FLOAT32
+                || kind == Kind.DECIMAL
+                || kind == Kind.UNION
+                || kind == Kind.ERROR_CODE
+                || kind.isTimeStruct();
     }
 
     /** Returns what to lock after an accepted edit. Released readers still keep tags when the record no longer does. */

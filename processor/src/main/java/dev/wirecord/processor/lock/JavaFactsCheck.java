@@ -96,13 +96,16 @@ final class JavaFactsCheck {
         LockedField before = site.pair().locked();
         LockedField after = site.pair().now();
         // Other members are reported as a changed layout.
-        if (locked != now && memberTypes(before).equals(memberTypes(after))) {
+        if (locked == now || !memberTypes(before).equals(memberTypes(after))) {
+            return;
+        }
+        if (locked == Kind.ERROR_CODE || now == Kind.ERROR_CODE) {
+            String edit = now == Kind.ERROR_CODE ? "became" : "is no longer";
+            note(site, edit + " a KafkaError, which replaces unknown codes with UNKNOWN_SERVER_ERROR");
+        } else {
             String reason =
                     before.fields().isEmpty() ? "a float rounds the value" : "they do not accept the same values";
             reject(site, "Java type", describe(locked, before), describe(now, before), reason);
-        }
-        if (before.meaning().kind() == Kind.PLAIN && after.meaning().kind() == Kind.ERROR_CODE) {
-            note(site, "became a KafkaError, which replaces unknown codes with UNKNOWN_SERVER_ERROR");
         }
     }
 

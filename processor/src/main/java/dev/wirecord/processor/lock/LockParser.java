@@ -28,7 +28,7 @@ final class LockParser {
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
             + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
-            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?(?<record> record)?"
+            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?(?<plain> plain)?"
             + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
             + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
@@ -142,13 +142,13 @@ final class LockParser {
 
     private JavaFacts facts(Matcher parts, Kind written) throws LockFault {
         String container = parts.group("container");
-        boolean isRecord = parts.group("record") != null;
+        boolean isPlain = parts.group("plain") != null;
         JavaFacts facts = new JavaFacts(
                 parts.group("retired") != null,
                 container == null
                         ? JavaFacts.Container.LIST
                         : JavaFacts.Container.valueOf(container.toUpperCase(Locale.ROOT)),
-                JavaFacts.isStrict(written) && !isRecord ? written : Kind.PLAIN,
+                JavaFacts.isStrict(written) && !isPlain ? written : Kind.PLAIN,
                 Arrays.stream(parts.group("adapters").split(" adapter ", -1))
                         .skip(1)
                         .toList(),

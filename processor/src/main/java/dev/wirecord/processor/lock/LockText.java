@@ -74,8 +74,8 @@ final class LockText {
                         ? ""
                         : " " + facts.container().keyword());
         line.append(facts.keepsTags() ? " keeps-tags" : "");
-        // Format 1 let a record replace a sealed interface or a time, and kept the meaning.
-        line.append(hasFacts && JavaFacts.isStrict(meaning.kind()) && facts.kind() == Kind.PLAIN ? " record" : "");
+        // The meaning outlives the Java type that gave it.
+        line.append(hasFacts && JavaFacts.isStrict(meaning.kind()) && facts.kind() == Kind.PLAIN ? " plain" : "");
         facts.adapters().forEach(adapter -> line.append(" adapter ").append(adapter));
         Kind kind = meaning.kind() == Kind.PLAIN ? facts.kind() : meaning.kind();
         line.append(kind == Kind.PLAIN ? "" : " as " + kind.keyword());

@@ -137,4 +137,11 @@ class JavaFactsTest extends OrderFixture {
                     message);
         }
     }
+
+    @Test
+    void eachChangeBetweenShortAndKafkaErrorGetsANote() throws IOException {
+        release(with("KafkaError"));
+        release(with("short"), "[LockBytesChange] a is no longer a KafkaError");
+        release(with("KafkaError"), "[LockBytesChange] a became a KafkaError");
+    }
 }

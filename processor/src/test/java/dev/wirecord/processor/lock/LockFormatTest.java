@@ -53,7 +53,7 @@ class LockFormatTest extends OrderFixture {
                 shop.Order: data, versions 0, flexible 0+, keeps-tags
                   Labels []string 0+ set
                   Rate float64 0+ as float32
-                  Time struct 0+ record as local-date-time
+                  Time struct 0+ plain as local-date-time
                     Seconds int64 0+
                     Nanos int32 0+
                   Tip int32 0+ tag 0 retired
