@@ -46,7 +46,7 @@ final class LockParser {
     }
 
     /** The messages of a lock, by the class names of their records. */
-    static TreeMap<String, LockedMessage> parse(String text) throws LockFault {
+    static SortedMap<String, LockedMessage> parse(String text) throws LockFault {
         // Editors leave blanks at the ends of lines, where nothing has a meaning.
         LockParser parser =
                 new LockParser(text.lines().map(String::stripTrailing).toList());

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -26,7 +27,7 @@ public final class WireLock {
     private final SourceAnchor anchor;
 
     private final Diagnostics diagnostics;
-    private final TreeMap<String, LockedMessage> locked;
+    private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
 
     /**
@@ -154,7 +155,7 @@ public final class WireLock {
         return Path.of(file).getFileName();
     }
 
-    private TreeMap<String, LockedMessage> read() {
+    private SortedMap<String, LockedMessage> read() {
         try {
             Path path = Path.of(file);
             return Files.exists(path)
