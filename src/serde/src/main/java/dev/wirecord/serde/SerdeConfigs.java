@@ -2,7 +2,6 @@ package dev.wirecord.serde;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnsupportedVersionException;
 import java.util.Map;
@@ -11,7 +10,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the record class and the version from a client's configs, for either keys or values. */
+/** Reads the record class and the versions from a client's configs, for either keys or values. */
 final class SerdeConfigs {
 
     private final Map<String, ?> configs;
@@ -50,15 +49,15 @@ final class SerdeConfigs {
         }
     }
 
-    <T> VersionedCodec<T> versionedCodec() {
+    <T> ValueEncoder<T> encoder() {
         MessageCodec<T> codec = codec();
-        Object value =
-                required(versionConfig, "the version to write; " + codec.name() + " has versions " + codec.versions());
-        // Parsed from text, because Kafka's parser rejects a Short, the usual type of a version.
-        int version = (Integer) ConfigDef.parseType(versionConfig, value.toString(), ConfigDef.Type.INT);
+        Object value = required(
+                versionConfig,
+                "the version range to write, such as " + codec.versions().lowest() + "+, or to a single version; "
+                        + codec.name() + " has versions " + codec.versions());
         try {
-            return codec.at(version);
-        } catch (UnsupportedVersionException e) {
+            return ValueEncoder.of(codec, value.toString());
+        } catch (IllegalArgumentException | UnsupportedVersionException e) {
             throw invalid(versionConfig, value, e);
         }
     }
@@ -71,7 +70,7 @@ final class SerdeConfigs {
         return value;
     }
 
-    private static ConfigException invalid(String name, Object value, KafkaCodecException cause) {
+    private static ConfigException invalid(String name, Object value, RuntimeException cause) {
         ConfigException error = new ConfigException(name, value, cause.getMessage());
         error.initCause(cause);
         return error;

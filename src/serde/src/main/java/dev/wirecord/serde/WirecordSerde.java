@@ -10,11 +10,11 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@link #of(Class, int)},
+ * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@link #of(Class, String)},
  * or name this class in a client's configs together with the configs below. Thread-safe.
  *
- * <p>The version to write has no default. Adding a version to a record therefore changes no bytes: readers can be deployed
- * first, and keys keep their partition.
+ * <p>The versions to write have no default. With a range, a value that uses no new field keeps its bytes when the record
+ * gains a version: old readers still read it, keys keep their partition, and joins keep matching.
  *
  * @param <T> the record
  */
@@ -23,19 +23,19 @@ public final class WirecordSerde<T> implements Serde<T> {
     /** The config for the record class of keys: a {@code Class} or its name. */
     public static final String KEY_CLASS_CONFIG = "wirecord.key.class";
 
-    /** The config for the version in which keys are written. Deserializers do not need it. */
+    /** The config for the version range or single version in which keys are written. Deserializers do not need it. */
     public static final String KEY_VERSION_CONFIG = "wirecord.key.version";
 
     /** The config for the record class of values: a {@code Class} or its name. */
     public static final String VALUE_CLASS_CONFIG = "wirecord.value.class";
 
-    /** The config for the version in which values are written. Deserializers do not need it. */
+    /** The config for the version range or single version in which values are written. Deserializers do not need it. */
     public static final String VALUE_VERSION_CONFIG = "wirecord.value.version";
 
     private final Serializer<T> serializer;
     private final Deserializer<T> deserializer;
 
-    /** Creates a serde that gets its record class and version from {@link #configure}. */
+    /** Creates a serde that gets its record class and versions from {@link #configure}. */
     public WirecordSerde() {
         this(new WirecordSerializer<>(), new WirecordDeserializer<>());
     }
@@ -43,6 +43,31 @@ public final class WirecordSerde<T> implements Serde<T> {
     private WirecordSerde(Serializer<T> serializer, Deserializer<T> deserializer) {
         this.serializer = serializer;
         this.deserializer = deserializer;
+    }
+
+    /**
+     * Returns a serde that writes each value in the lowest version of a range that loses nothing, and reads all versions.
+     * Never move the start of the range for an existing topic: that changes bytes, and so breaks keys and joins.
+     *
+     * @param versions an open range such as {@code "1+"}, or a range with a ceiling such as {@code "1-2"} or {@code "1-1"};
+     *     a single version such as {@code "1"} is the same as {@link #of(Class, int)}
+     * @throws UnknownApiException if the class has no generated codec
+     * @throws IllegalArgumentException if the text is neither a range nor a version
+     * @throws UnsupportedVersionException if the codec does not support that range or version
+     * @see MessageCodec#lowestVersionIn
+     */
+    public static <T> WirecordSerde<T> of(Class<T> recordType, String versions) {
+        return of(SerdeConfigs.codecOf(recordType), versions);
+    }
+
+    /**
+     * Returns a serde as {@link #of(Class, String)} does, without a {@code ServiceLoader} lookup.
+     *
+     * @throws IllegalArgumentException if the text is neither a range nor a version
+     * @throws UnsupportedVersionException if the codec does not support that range or version
+     */
+    public static <T> WirecordSerde<T> of(MessageCodec<T> codec, String versions) {
+        return new WirecordSerde<>(WirecordSerializer.of(codec, versions), WirecordDeserializer.of(codec));
     }
 
     /**

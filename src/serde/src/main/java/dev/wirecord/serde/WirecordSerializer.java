@@ -1,18 +1,16 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes records in one fixed version with {@link MessageCodec#encodeWithVersion}. Thread-safe.
+ * Serializes records with {@link MessageCodec#encodeWithVersion}, in a version range or in one fixed version. Thread-safe.
  *
  * @param <T> the record
  */
@@ -20,16 +18,38 @@ import org.jspecify.annotations.Nullable;
 public final class WirecordSerializer<T> implements Serializer<T> {
 
     private final boolean configurable;
-    private volatile @Nullable VersionedCodec<T> codec;
+    private volatile @Nullable ValueEncoder<T> encoder;
 
-    /** Creates a serializer that gets its record class and version from {@link #configure}. */
+    /** Creates a serializer that gets its record class and versions from {@link #configure}. */
     public WirecordSerializer() {
-        this.configurable = true;
+        this(null);
     }
 
-    private WirecordSerializer(VersionedCodec<T> codec) {
-        this.configurable = false;
-        this.codec = codec;
+    private WirecordSerializer(@Nullable ValueEncoder<T> encoder) {
+        this.configurable = encoder == null;
+        this.encoder = encoder;
+    }
+
+    /**
+     * Returns a serializer that writes each value in the lowest version of a range that loses nothing.
+     *
+     * @param versions as for {@link WirecordSerde#of(Class, String)}
+     * @throws UnknownApiException if the class has no generated codec
+     * @throws IllegalArgumentException if the text is neither a range nor a version
+     * @throws UnsupportedVersionException if the codec does not support that range or version
+     */
+    public static <T> WirecordSerializer<T> of(Class<T> recordType, String versions) {
+        return of(SerdeConfigs.codecOf(recordType), versions);
+    }
+
+    /**
+     * Returns a serializer as {@link #of(Class, String)} does, without a {@code ServiceLoader} lookup.
+     *
+     * @throws IllegalArgumentException if the text is neither a range nor a version
+     * @throws UnsupportedVersionException if the codec does not support that range or version
+     */
+    public static <T> WirecordSerializer<T> of(MessageCodec<T> codec, String versions) {
+        return new WirecordSerializer<>(ValueEncoder.of(codec, versions));
     }
 
     /**
@@ -48,8 +68,7 @@ public final class WirecordSerializer<T> implements Serializer<T> {
      * @throws UnsupportedVersionException if the message does not have that version
      */
     public static <T> WirecordSerializer<T> of(MessageCodec<T> codec, int version) {
-        return new WirecordSerializer<>(
-                Objects.requireNonNull(codec, "codec must not be null").at(version));
+        return new WirecordSerializer<>(ValueEncoder.of(codec, version));
     }
 
     /**
@@ -60,7 +79,7 @@ public final class WirecordSerializer<T> implements Serializer<T> {
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         if (configurable) {
-            codec = new SerdeConfigs(configs, isKey).versionedCodec();
+            encoder = new SerdeConfigs(configs, isKey).encoder();
         }
     }
 
@@ -75,10 +94,9 @@ public final class WirecordSerializer<T> implements Serializer<T> {
             return null;
         }
         try {
-            VersionedCodec<T> versioned = SerdeConfigs.requireConfigured(codec);
-            MessageCodec<T> message = versioned.codec();
+            ValueEncoder<T> current = SerdeConfigs.requireConfigured(encoder);
             // A default serde in Kafka Streams can be given any class.
-            return message.encodeWithVersion(message.recordType().cast(data), versioned.version());
+            return current.encode(current.recordType().cast(data));
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
         }

@@ -24,7 +24,7 @@ class ConfigsTest {
     @Test
     void acceptsTextAndObjects() {
         for (Object type : List.of(Order.class, " dev.wirecord.serde.Order ")) {
-            for (Object version : List.of(1, (short) 1, 1L, "1 ")) {
+            for (Object version : List.of(1, (short) 1, 1L, "1 ", " 1 ", "+1", "01", "1+", " 1-1 ")) {
                 Serde<Order> serde = new WirecordSerde<>();
                 serde.configure(Map.of("wirecord.value.class", type, "wirecord.value.version", version), false);
 
@@ -51,7 +51,11 @@ class ConfigsTest {
         "dev.wirecord.serde.Order, , wirecord.key.version, Order has versions 0-1",
         "dev.wirecord.serde.Order, 2, wirecord.key.version, Order has versions 0-1",
         "dev.wirecord.serde.Order, 65536, wirecord.key.version, Order has versions 0-1",
-        "dev.wirecord.serde.Order, latest, wirecord.key.version, Not a number"
+        "dev.wirecord.serde.Order, -1, wirecord.key.version, Order has versions 0-1",
+        "dev.wirecord.serde.Order, 2+, wirecord.key.version, it has versions 0-1",
+        "dev.wirecord.serde.Order, 0-2, wirecord.key.version, it has versions 0-1",
+        "dev.wirecord.serde.Order, 1-0, wirecord.key.version, must be a range",
+        "dev.wirecord.serde.Order, latest, wirecord.key.version, must be a range"
     })
     void namesTheInvalidConfig(String type, String version, String config, String reason) {
         Map<String, String> configs = new HashMap<>();

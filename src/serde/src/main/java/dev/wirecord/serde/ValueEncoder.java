@@ -1,0 +1,58 @@
+package dev.wirecord.serde;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.schema.Versions;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes values in one fixed version, or in the version of a range that each value needs. Thread-safe. */
+final class ValueEncoder<T> {
+
+    private final MessageCodec<T> codec;
+    private final int fixedVersion;
+    // Null for a fixed version, which then costs no interface call.
+    private final @Nullable ToIntFunction<T> versionChoice;
+
+    private ValueEncoder(MessageCodec<T> codec, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
+        this.codec = codec;
+        this.fixedVersion = fixedVersion;
+        this.versionChoice = versionChoice;
+    }
+
+    static <T> ValueEncoder<T> of(MessageCodec<T> codec, int version) {
+        Objects.requireNonNull(codec, "codec must not be null");
+        return new ValueEncoder<>(codec, codec.at(version).version(), null);
+    }
+
+    /** Parses a version or a range. Every integer is a fixed version, so "1" and "+1" differ from "1-1" and "1+". */
+    static <T> ValueEncoder<T> of(MessageCodec<T> codec, String versions) {
+        Objects.requireNonNull(codec, "codec must not be null");
+        String text =
+                Objects.requireNonNull(versions, "versions must not be null").trim();
+        try {
+            return of(codec, Integer.parseInt(text));
+        } catch (NumberFormatException notAnInteger) {
+            Versions range = parseRange(text);
+            return new ValueEncoder<>(codec, range.lowest(), codec.lowestVersionIn(range));
+        }
+    }
+
+    private static Versions parseRange(String text) {
+        try {
+            return Versions.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "versions must be a range such as \"1+\" or \"1-2\", or a single version, but was \"" + text + "\"",
+                    e);
+        }
+    }
+
+    Class<T> recordType() {
+        return codec.recordType();
+    }
+
+    byte[] encode(T value) {
+        return codec.encodeWithVersion(value, versionChoice == null ? fixedVersion : versionChoice.applyAsInt(value));
+    }
+}
