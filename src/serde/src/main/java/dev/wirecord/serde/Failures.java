@@ -15,6 +15,14 @@ final class Failures {
                 "Failed to serialize data for topic " + topic + ": " + describe(cause), cause);
     }
 
+    static ClassCastException wrongClass(@Nullable String topic, Class<?> recordType, Object data) {
+        String advice = data instanceof byte[]
+                ? ". Only a WirecordSerializer that is created from configs, outside a serde, passes byte[] through"
+                : "";
+        return new ClassCastException("Failed to serialize data for topic " + topic + ": expected "
+                + recordType.getName() + ", but was " + data.getClass().getTypeName() + advice);
+    }
+
     static SerializationException deserializing(@Nullable String topic, Exception cause, Optional<String> likelyCause) {
         return new SerializationException(
                 "Failed to deserialize data from topic " + topic + ": " + describe(cause)

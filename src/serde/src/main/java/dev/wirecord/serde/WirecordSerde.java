@@ -37,7 +37,7 @@ public final class WirecordSerde<T> implements Serde<T> {
 
     /** Creates a serde that gets its record class and versions from {@link #configure}. */
     public WirecordSerde() {
-        this(new WirecordSerializer<>(), new WirecordDeserializer<>());
+        this(WirecordSerializer.forSerde(), new WirecordDeserializer<>());
     }
 
     private WirecordSerde(Serializer<T> serializer, Deserializer<T> deserializer) {

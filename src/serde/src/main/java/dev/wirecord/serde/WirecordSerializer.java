@@ -18,16 +18,27 @@ import org.jspecify.annotations.Nullable;
 public final class WirecordSerializer<T> implements Serializer<T> {
 
     private final boolean configurable;
+    private final boolean passesBytesThrough;
     private volatile @Nullable ValueEncoder<T> encoder;
 
-    /** Creates a serializer that gets its record class and versions from {@link #configure}. */
+    /**
+     * Creates a serializer that gets its record class and versions from {@link #configure}. Unlike one from {@code of} or
+     * from a serde, it passes a {@code byte[]} through unchanged, so that Spring Kafka can publish an unreadable record to
+     * a dead letter topic.
+     */
     public WirecordSerializer() {
-        this(null);
+        this(null, /* passesBytesThrough= */ true);
     }
 
-    private WirecordSerializer(@Nullable ValueEncoder<T> encoder) {
+    private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean passesBytesThrough) {
         this.configurable = encoder == null;
+        this.passesBytesThrough = passesBytesThrough;
         this.encoder = encoder;
+    }
+
+    /** Returns the serializer of a configurable serde. In Kafka Streams, a {@code byte[]} means that the serde is wrong. */
+    static <T> WirecordSerializer<T> forSerde() {
+        return new WirecordSerializer<>(null, /* passesBytesThrough= */ false);
     }
 
     /**
@@ -49,7 +60,7 @@ public final class WirecordSerializer<T> implements Serializer<T> {
      * @throws UnsupportedVersionException if the codec does not support that range or version
      */
     public static <T> WirecordSerializer<T> of(MessageCodec<T> codec, String versions) {
-        return new WirecordSerializer<>(ValueEncoder.of(codec, versions));
+        return new WirecordSerializer<>(ValueEncoder.of(codec, versions), /* passesBytesThrough= */ false);
     }
 
     /**
@@ -68,7 +79,7 @@ public final class WirecordSerializer<T> implements Serializer<T> {
      * @throws UnsupportedVersionException if the message does not have that version
      */
     public static <T> WirecordSerializer<T> of(MessageCodec<T> codec, int version) {
-        return new WirecordSerializer<>(ValueEncoder.of(codec, version));
+        return new WirecordSerializer<>(ValueEncoder.of(codec, version), /* passesBytesThrough= */ false);
     }
 
     /**
@@ -86,6 +97,7 @@ public final class WirecordSerializer<T> implements Serializer<T> {
     /**
      * Returns the version and the body, or null for null.
      *
+     * @throws ClassCastException if the value is not of the record class, as Kafka's serializers do
      * @throws SerializationException if the value cannot be written
      */
     @Override
@@ -93,10 +105,16 @@ public final class WirecordSerializer<T> implements Serializer<T> {
         if (data == null) {
             return null;
         }
+        ValueEncoder<T> current = encoder;
+        if (current != null && !current.recordType().isInstance(data)) {
+            if (passesBytesThrough && data instanceof byte[] bytes) {
+                return bytes;
+            }
+            // Not wrapped: Kafka Streams lets its production exception handler skip every other exception.
+            throw Failures.wrongClass(topic, current.recordType(), data);
+        }
         try {
-            ValueEncoder<T> current = SerdeConfigs.requireConfigured(encoder);
-            // A default serde in Kafka Streams can be given any class.
-            return current.encode(current.recordType().cast(data));
+            return SerdeConfigs.requireConfigured(current).encode(data);
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
         }

@@ -41,6 +41,9 @@ class SerdeTest {
 
     private static final Order TEA = new Order("tea", 3, Optional.of("hot"));
 
+    private static final Map<String, ?> CONFIGS =
+            Map.of("wirecord.value.class", Order.class, "wirecord.value.version", "0+");
+
     private final Serde<Order> serde = WirecordSerde.of(Order.class, 1);
 
     @Test
@@ -106,12 +109,53 @@ class SerdeTest {
         fails(IllegalStateException.class, () -> untyped.serialize("orders", TEA), "configure");
 
         untyped.configure(Map.of("wirecord.value.class", Order.class, "wirecord.value.version", 0), false);
-        fails(ClassCastException.class, () -> untyped.serialize("orders", "tea"), "String", "Order");
         fails(UnsupportedVersionException.class, () -> untyped.serialize("orders", TEA), "Order v0", "note");
         fails(
                 InvalidValueException.class,
                 () -> untyped.serialize("orders", new Order(null, 1, Optional.empty())),
                 "item");
+    }
+
+    @Test
+    void aWrongClassIsAClassCastException() {
+        for (Serializer<Object> serializer : List.of(standalone(), configuredSerde(), untyped(serde.serializer()))) {
+            ClassCastException error =
+                    assertThrows(ClassCastException.class, () -> serializer.serialize("orders", "tea"));
+
+            assertEquals(
+                    "Failed to serialize data for topic orders: expected dev.wirecord.serde.Order, but was java.lang.String",
+                    error.getMessage());
+        }
+    }
+
+    @Test
+    void aStandaloneSerializerFromConfigsPassesBytesThrough() {
+        Serializer<Object> keys = new WirecordSerializer<>();
+        keys.configure(Map.of("wirecord.key.class", CustomerKey.class, "wirecord.key.version", 0), true);
+
+        for (Serializer<Object> serializer : List.of(standalone(), keys)) {
+            assertArrayEquals(hex("0007 01"), serializer.serialize("orders-dlt", hex("0007 01")));
+            assertArrayEquals(hex(""), serializer.serialize("orders-dlt", new RecordHeaders(), hex("")));
+        }
+    }
+
+    @Test
+    void otherSerializersRejectBytes() {
+        for (Serializer<Object> serializer : List.of(
+                configuredSerde(),
+                untyped(serde.serializer()),
+                untyped(WirecordSerializer.of(Order.class, 1)),
+                untyped(WirecordSerializer.of(Order.class, "0+")))) {
+            ClassCastException error =
+                    assertThrows(ClassCastException.class, () -> serializer.serialize("orders", hex("0007 01")));
+
+            assertTrue(
+                    error.getMessage()
+                            .endsWith(
+                                    "but was byte[]. Only a WirecordSerializer that is created from configs, outside a"
+                                            + " serde, passes byte[] through"),
+                    error::getMessage);
+        }
     }
 
     @Test
@@ -192,6 +236,23 @@ class SerdeTest {
                         KafkaCodecException.class, e.getCause(), HexFormat.of().formatHex(data));
             }
         }
+    }
+
+    private static Serializer<Object> standalone() {
+        Serializer<Object> serializer = new WirecordSerializer<>();
+        serializer.configure(CONFIGS, false);
+        return serializer;
+    }
+
+    private static Serializer<Object> configuredSerde() {
+        Serde<Object> configured = new WirecordSerde<>();
+        configured.configure(CONFIGS, false);
+        return configured.serializer();
+    }
+
+    @SuppressWarnings("unchecked") // As frameworks call a serializer.
+    private static Serializer<Object> untyped(Serializer<?> serializer) {
+        return (Serializer<Object>) serializer;
     }
 
     private Executable read(byte[] data) {
