@@ -81,7 +81,7 @@ public final class ClientPrograms {
         String topic = "mixed-" + release;
         Map<String, Object> configs = Map.of("bootstrap.servers", bootstrapServers);
         // tag::manual[]
-        Serde<Order> orders = WirecordSerde.of(Order.class, 1);
+        Serde<Order> orders = WirecordSerde.of(Order.class, "0+");
 
         var producer = new KafkaProducer<>(configs, new StringSerializer(), orders.serializer());
         var consumer = new KafkaConsumer<>(configs, new StringDeserializer(), orders.deserializer());

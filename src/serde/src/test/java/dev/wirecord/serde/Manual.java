@@ -15,6 +15,13 @@ final class Manual {
         return find(Path.of("../site/serde.md"), "```" + language + "\n(.*?)\n```");
     }
 
+    /** Returns the declarations of the record, oldest first. */
+    static List<String> records() throws IOException {
+        return blocks("java").stream()
+                .filter(block -> block.startsWith("@KafkaMessage"))
+                .toList();
+    }
+
     static List<String> find(Path file, String regex) throws IOException {
         return Pattern.compile(regex, Pattern.DOTALL)
                 .matcher(Files.readString(file))

@@ -7,13 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.type.TaggedFields;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
-import javax.tools.ToolProvider;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -24,6 +20,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passes values through a broker between separately compiled generations of {@code shop.Parcel}. */
 class RollingUpgradeTest {
@@ -45,29 +43,33 @@ class RollingUpgradeTest {
 
     @Test
     void newReadsOld() throws Exception {
-        Object read = transfer(create(old, "p1", 2, TaggedFields.EMPTY), 0, current);
+        Object read = transfer(Generation.create(old, "p1", 2, TaggedFields.EMPTY), 0, current);
 
-        assertEquals(create(current, "p1", 2, -1, ""), read);
+        assertEquals(Generation.create(current, "p1", 2, -1, ""), read);
     }
 
     @Test
     void oldReadsNewTaggedFieldsAndWritesThemBack() throws Exception {
-        Object read = transfer(create(current, "p1", 2, -1, "bike"), 0, old);
-        Object scanned = create(old, get(read, "id"), (int) get(read, "scans") + 1, get(read, "unknown"));
+        Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, old);
+        Object scanned = Generation.create(
+                old,
+                Generation.get(read, "id"),
+                (int) Generation.get(read, "scans") + 1,
+                Generation.get(read, "unknown"));
 
-        assertEquals(create(current, "p1", 3, -1, "bike"), transfer(scanned, 0, current));
+        assertEquals(Generation.create(current, "p1", 3, -1, "bike"), transfer(scanned, 0, current));
     }
 
     @Test
     void oldSkipsNewTaggedFieldsWithoutTheComponent() throws Exception {
-        Object read = transfer(create(current, "p1", 2, -1, "bike"), 0, oldWithoutTaggedFields);
+        Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, oldWithoutTaggedFields);
 
-        assertEquals(create(oldWithoutTaggedFields, "p1", 2), read);
+        assertEquals(Generation.create(oldWithoutTaggedFields, "p1", 2), read);
     }
 
     @Test
     void oldRejectsTheNewVersion() throws Exception {
-        Object weighed = create(current, "p1", 2, 500, "");
+        Object weighed = Generation.create(current, "p1", 2, 500, "");
 
         String message = assertThrows(RecordDeserializationException.class, () -> transfer(weighed, 1, old))
                 .getCause()
@@ -77,13 +79,15 @@ class RollingUpgradeTest {
         assertEquals(weighed, transfer(weighed, 1, current));
     }
 
-    @Test
-    void keysKeepTheirBytes() throws Exception {
-        assertArrayEquals(keyBytes(old, "p1", 2, TaggedFields.EMPTY), keyBytes(current, "p1", 2, -1, ""));
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "0+"})
+    void keysKeepTheirBytes(String versions) throws Exception {
+        assertArrayEquals(
+                keyBytes(old, "0", "p1", 2, TaggedFields.EMPTY), keyBytes(current, versions, "p1", 2, -1, ""));
     }
 
-    private static <T> byte[] keyBytes(Class<T> type, Object... components) throws Exception {
-        return WirecordSerializer.of(type, 0).serialize("parcels", create(type, components));
+    private static <T> byte[] keyBytes(Class<T> type, String versions, Object... components) throws Exception {
+        return WirecordSerializer.of(type, versions).serialize("parcels", Generation.create(type, components));
     }
 
     private static Object transfer(Object value, int version, Class<?> reader) throws Exception {
@@ -109,37 +113,10 @@ class RollingUpgradeTest {
         }
     }
 
-    private static <T> T create(Class<T> type, Object... components) throws ReflectiveOperationException {
-        return type.cast(type.getConstructors()[0].newInstance(components));
-    }
-
-    private static Object get(Object value, String component) throws ReflectiveOperationException {
-        return value.getClass().getMethod(component).invoke(value);
-    }
-
     private static Class<?> compile(Path directory, String versions, String components) throws Exception {
-        Path source = Files.writeString(
-                Files.createDirectory(directory).resolve("Parcel.java"), """
-                package shop;
-
-                import dev.wirecord.annotation.*;
-                import dev.wirecord.type.TaggedFields;
-
+        return Generation.compile(directory, "Parcel", """
                 @KafkaMessage(type = MessageType.DATA, versions = "%s", flexible = "0+")
                 public record Parcel(%s) {}
                 """.formatted(versions, components));
-        assertEquals(
-                0,
-                ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-processorpath",
-                                System.getProperty("java.class.path"),
-                                "-d",
-                                directory.toString(),
-                                source.toString()));
-        return new URLClassLoader(new URL[] {directory.toUri().toURL()}).loadClass("shop.Parcel");
     }
 }
