@@ -28,10 +28,12 @@ final class JavaFactsCheck {
             checkName(site, locked.retired() && !now.retired());
         }
         if (site.retired()) {
-            if (now.retired() && !locked.retired() && site.scope().set() != null) {
+            if (now.retired() && !locked.retired() && !site.scope().retired()) {
                 note(
                         site,
-                        "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates");
+                        site.scope().set() == null
+                                ? "is retired, so it is dropped from the values that have it"
+                                : "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates");
             }
             // The codec skips the field, so its last live declaration is the one that matters if it is restored.
             return locked.withRetired(now.retired());

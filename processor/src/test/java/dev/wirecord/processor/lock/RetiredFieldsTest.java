@@ -28,6 +28,14 @@ class RetiredFieldsTest extends OrderFixture {
         return order("0", live, "@KafkaRetired record Retired(" + retired + ") {}");
     }
 
+    private static String retired(String component) {
+        return "[LockBytesChange] Retired." + component + " is retired, so it is dropped";
+    }
+
+    private void retireTip() throws IOException {
+        release(retiring(DISCOUNT, TIP), retired("tip"));
+    }
+
     /** Decodes a discount of 50 and a tip of 2. */
     private String readStored(JavaFileObject order, String... notes) throws Exception {
         Workspace workspace = clean();
@@ -43,18 +51,18 @@ class RetiredFieldsTest extends OrderFixture {
     @Test
     void adviceForATagGapKeepsStoredData() throws Exception {
         assertRejected("@KafkaRetired record Retired(@KafkaField(tag = 0) ...)", clean(), order("0", TIP, ""));
-        assertEquals("Order[tip=2]", readStored(retiring(TIP, DISCOUNT)));
+        assertEquals("Order[tip=2]", readStored(retiring(TIP, DISCOUNT), retired("discount")));
     }
 
     @Test
     void adviceForADeletedLastTagKeepsStoredData() throws Exception {
         assertRejected("unchanged into a nested `@KafkaRetired", clean(), order("0", DISCOUNT, ""));
-        assertEquals("Order[discount=50]", readStored(retiring(DISCOUNT, TIP)));
+        assertEquals("Order[discount=50]", readStored(retiring(DISCOUNT, TIP), retired("tip")));
     }
 
     @Test
     void retiredFieldCannotBeChangedOrDeleted() throws IOException {
-        release(retiring(DISCOUNT, TIP));
+        retireTip();
         assertRejected(
                 "The type of Retired.tip is locked as int32", clean(), retiring(DISCOUNT, "@(tag = 1) long tip"));
         assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT, ""));
@@ -70,7 +78,7 @@ class RetiredFieldsTest extends OrderFixture {
             delimiter = '|',
             value = {"tag = 2, name = \"NewTip\" | tag = 1", "tag = 2 | tag = 1, name = \"OldTip\""})
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
-        release(retiring(DISCOUNT, TIP));
+        retireTip();
         assertRejected("Write another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
         String[] notes =
                 retired.contains("OldTip") ? new String[] {"[LockRenamed] Field Tip is now OldTip"} : new String[0];
@@ -83,13 +91,15 @@ class RetiredFieldsTest extends OrderFixture {
     void retiredFieldKeepsItsCodesWithoutFreezingTheEnum() throws IOException {
         String live = DISCOUNT + ", " + TIP;
         release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"));
-        release(order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"));
+        release(
+                order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"),
+                retired("s"));
         assertRejected("[LockCodeNew]", clean(), order("0", live + ", @(tag = 2) S s", "enum S { #0 A, #1 B }"));
     }
 
     @Test
     void retiredTagCannotBeGivenToAnotherField() throws IOException {
-        release(retiring(DISCOUNT, TIP));
+        retireTip();
         assertLockContains("  Tip int32 0+ tag 1 retired\n");
         assertRejected(
                 "[LockTagReused] tax has tag 1, which is retired, so stored values of Tip",
@@ -100,7 +110,7 @@ class RetiredFieldsTest extends OrderFixture {
 
     @Test
     void retiredFieldCanBeRestoredWithANote() throws Exception {
-        release(retiring(DISCOUNT, TIP));
+        retireTip();
         assertEquals(
                 "Order[discount=50, tip=2]",
                 readStored(
@@ -111,7 +121,7 @@ class RetiredFieldsTest extends OrderFixture {
     void retiringDoesNotHideAChangedJavaType() throws IOException {
         String live = DISCOUNT + ", " + TIP;
         release(order("0", live + ", @(tag = 2) double rate", ""));
-        release(retiring(live, "@(tag = 2) float rate"));
+        release(retiring(live, "@(tag = 2) float rate"), retired("rate"));
         assertRejected("[LockJavaType]", clean(), order("0", live + ", @(tag = 2) float rate", ""));
     }
 }
