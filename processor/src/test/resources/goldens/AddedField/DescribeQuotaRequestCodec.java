@@ -110,19 +110,20 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, reference, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version, reference);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int reference, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value, int version,
+            int reference) {
         if (version == 0 && value.timeoutMs() != 0) {
-            return false;
+            return 1;
         }
         if (version <= 3 && ((reference < 0 || reference >= 4)
                 && value.zone() != null && !"".equals(value.zone()))) {
-            return false;
+            return 4;
         }
-        return true;
+        return version;
     }
 
     @Override

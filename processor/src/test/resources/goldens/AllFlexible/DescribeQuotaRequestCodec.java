@@ -94,15 +94,16 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value,
+            int version) {
         if (version == 0 && (value.clients() == null || !value.clients().isEmpty())) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     @Override

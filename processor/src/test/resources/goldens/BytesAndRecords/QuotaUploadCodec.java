@@ -128,15 +128,15 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
     }
 
     @Override
-    protected boolean carries(QuotaUpload message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(QuotaUpload message, int version, int reference) {
+        return nextCandidateForQuotaUpload(message, version);
     }
 
-    private static boolean canCarry(QuotaUpload value, int version) {
+    private static int nextCandidateForQuotaUpload(QuotaUpload value, int version) {
         if (version == 0 && value.raw() != null) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     @Override

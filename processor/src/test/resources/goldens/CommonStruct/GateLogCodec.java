@@ -216,24 +216,25 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
     }
 
     @Override
-    protected boolean carries(GateLog message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(GateLog message, int version, int reference) {
+        return nextCandidateForGateLog(message, version);
     }
 
-    private static boolean canCarry(GateLog value, int version) {
+    private static int nextCandidateForGateLog(GateLog value, int version) {
         if (version == 0) {
-            if (!canCarryGate(value.gate(), version)) {
-                return false;
+            int next1 = nextCandidateForGate(value.gate(), version);
+            if (next1 != version) {
+                return next1;
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryGate(GateLog.Gate value, int version) {
+    private static int nextCandidateForGate(GateLog.Gate value, int version) {
         if (version == 0 && !"".equals(value.street())) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     @Override

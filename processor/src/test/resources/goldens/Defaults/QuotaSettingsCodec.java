@@ -253,57 +253,57 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
     }
 
     @Override
-    protected boolean carries(QuotaSettings message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(QuotaSettings message, int version, int reference) {
+        return nextCandidateForQuotaSettings(message, version);
     }
 
-    private static boolean canCarry(QuotaSettings value, int version) {
+    private static int nextCandidateForQuotaSettings(QuotaSettings value, int version) {
         if (version == 0 && !value.enabled()) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.level() != -1) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.weight() != 127) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.attempts() != -2147483648) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.limit() != 9223372036854775807L) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.ratio() != 0.5) {
-            return false;
+            return 1;
         }
         if (version == 0 && !"\"MB\"".equals(value.unit())) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.owner() != null) {
-            return false;
+            return 1;
         }
         if (version == 0 && !Uuids.ZERO.equals(value.id())) {
-            return false;
+            return 1;
         }
         if (version == 0 && !new UUID(0L, 1L).equals(value.zone())) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.topics() == null || !value.topics().isEmpty())) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.hosts() != null) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.salt() == null || value.salt().hasRemaining())) {
-            return false;
+            return 1;
         }
         if (version == 0 && !isDefaultWindow(value.window())) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.fallback() != null) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     private static QuotaSettings.Window defaultWindow() {

@@ -106,15 +106,18 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
     }
 
     @Override
-    protected boolean carries(QuotaHeader message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(QuotaHeader message, int version, int reference) {
+        return nextCandidateForQuotaHeader(message, version);
     }
 
-    private static boolean canCarry(QuotaHeader value, int version) {
-        if ((version == 0 || version >= 3) && (value.token() == null || value.token().length != 0)) {
-            return false;
+    private static int nextCandidateForQuotaHeader(QuotaHeader value, int version) {
+        if (version == 0 && (value.token() == null || value.token().length != 0)) {
+            return 1;
         }
-        return true;
+        if (version >= 3 && (value.token() == null || value.token().length != 0)) {
+            return Integer.MAX_VALUE;
+        }
+        return version;
     }
 
     @Override

@@ -322,15 +322,15 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     @Override
-    protected boolean carries(Order message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(Order message, int version, int reference) {
+        return nextCandidateForOrder(message, version);
     }
 
-    private static boolean canCarry(Order value, int version) {
+    private static int nextCandidateForOrder(Order value, int version) {
         if (version == 0 && !(value.note() != null && value.note().isEmpty())) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     private static Order.OrderId decodeId(UUID value) {

@@ -297,40 +297,48 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     }
 
     @Override
-    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaResponse message, int version, int reference) {
+        return nextCandidateForDescribeQuotaResponse(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaResponse value, int version) {
+    private static int nextCandidateForDescribeQuotaResponse(DescribeQuotaResponse value,
+            int version) {
         if (version == 0 && value.throttleTimeMs() != 0) {
-            return false;
+            return 1;
         }
         if (version <= 2) {
-            for (var element1 : value.topics()) {
-                if (!canCarryTopic(element1, version)) {
-                    return false;
+            var list2 = indexed(value.topics());
+            for (int index3 = 0; index3 < list2.size(); index3++) {
+                var element1 = list2.get(index3);
+                int next4 = nextCandidateForTopic(element1, version);
+                if (next4 != version) {
+                    return next4;
                 }
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryTopic(DescribeQuotaResponse.Topic value, int version) {
+    private static int nextCandidateForTopic(DescribeQuotaResponse.Topic value, int version) {
         if (version <= 2) {
-            for (var element1 : value.partitions()) {
-                if (!canCarryPartition(element1, version)) {
-                    return false;
+            var list2 = indexed(value.partitions());
+            for (int index3 = 0; index3 < list2.size(); index3++) {
+                var element1 = list2.get(index3);
+                int next4 = nextCandidateForPartition(element1, version);
+                if (next4 != version) {
+                    return next4;
                 }
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryPartition(DescribeQuotaResponse.Partition value, int version) {
+    private static int nextCandidateForPartition(DescribeQuotaResponse.Partition value,
+            int version) {
         if (version <= 2 && value.limit() != -1L) {
-            return false;
+            return 3;
         }
-        return true;
+        return version;
     }
 
     @Override

@@ -180,18 +180,19 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value,
+            int version) {
         if (version == 0 && (value.partitions() == null || !value.partitions().isEmpty())) {
-            return false;
+            return 1;
         }
         if (version == 1 && value.partitions() == null) {
-            return false;
+            return version + 1;
         }
-        return true;
+        return version;
     }
 
     /**

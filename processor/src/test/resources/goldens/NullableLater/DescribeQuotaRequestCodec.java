@@ -106,21 +106,22 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value,
+            int version) {
         if (version == 0 && value.groupId() == null) {
-            return false;
+            return version + 1;
         }
         if (version == 0 && !"home".equals(value.zone())) {
-            return false;
+            return 1;
         }
         if ((version == 1 || version >= 4) && value.zone() == null) {
-            return false;
+            return version + 1;
         }
-        return true;
+        return version;
     }
 
     @Override

@@ -172,18 +172,19 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     }
 
     @Override
-    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaResponse message, int version, int reference) {
+        return nextCandidateForDescribeQuotaResponse(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaResponse value, int version) {
+    private static int nextCandidateForDescribeQuotaResponse(DescribeQuotaResponse value,
+            int version) {
         if (version == 0 && value.former() == null) {
-            return false;
+            return version + 1;
         }
         if (version == 0 && !isDefaultQuota(value.limit())) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     private static DescribeQuotaResponse.Quota defaultQuota() {

@@ -155,18 +155,18 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
     }
 
     @Override
-    protected boolean carries(QuotaStatistics message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(QuotaStatistics message, int version, int reference) {
+        return nextCandidateForQuotaStatistics(message, version);
     }
 
-    private static boolean canCarry(QuotaStatistics value, int version) {
+    private static int nextCandidateForQuotaStatistics(QuotaStatistics value, int version) {
         if (version == 0 && value.offsets() != null) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.ratios() == null || value.ratios().length != 0)) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     @Override

@@ -103,21 +103,25 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, reference, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version, reference);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int reference, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value, int version,
+            int reference) {
         if (version >= 4 && value.replicaId() != -1) {
-            return false;
+            return Integer.MAX_VALUE;
         }
-        if ((version == 2 || version >= 6) && !Uuids.ZERO.equals(value.session())) {
-            return false;
+        if (version == 2 && !Uuids.ZERO.equals(value.session())) {
+            return 3;
+        }
+        if (version >= 6 && !Uuids.ZERO.equals(value.session())) {
+            return Integer.MAX_VALUE;
         }
         if (reference <= 1 && value.limit() != 0L) {
-            return false;
+            return Integer.MAX_VALUE;
         }
-        return true;
+        return version;
     }
 
     @Override

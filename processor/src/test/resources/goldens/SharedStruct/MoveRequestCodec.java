@@ -210,30 +210,31 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     }
 
     @Override
-    protected boolean carries(MoveRequest message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(MoveRequest message, int version, int reference) {
+        return nextCandidateForMoveRequest(message, version);
     }
 
-    private static boolean canCarry(MoveRequest value, int version) {
+    private static int nextCandidateForMoveRequest(MoveRequest value, int version) {
         if (version == 0 && !isDefaultBrokerPlace(value.to())) {
-            return false;
+            return 1;
         }
         if (version <= 1 && (value.others() == null || !value.others().isEmpty())) {
-            return false;
+            return 2;
         }
         if (version == 0) {
-            if (!canCarryBrokerPlace(value.from(), version)) {
-                return false;
+            int next1 = nextCandidateForBrokerPlace(value.from(), version);
+            if (next1 != version) {
+                return next1;
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryBrokerPlace(Broker value, int version) {
+    private static int nextCandidateForBrokerPlace(Broker value, int version) {
         if (version == 0 && value.rack() != null) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     private static Broker defaultBrokerPlace() {

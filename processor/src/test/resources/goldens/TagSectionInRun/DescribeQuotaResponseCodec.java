@@ -122,24 +122,28 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     }
 
     @Override
-    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaResponse message, int version, int reference) {
+        return nextCandidateForDescribeQuotaResponse(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaResponse value, int version) {
-        for (var element1 : value.quotas()) {
-            if (!canCarryQuota(element1, version)) {
-                return false;
+    private static int nextCandidateForDescribeQuotaResponse(DescribeQuotaResponse value,
+            int version) {
+        var list2 = indexed(value.quotas());
+        for (int index3 = 0; index3 < list2.size(); index3++) {
+            var element1 = list2.get(index3);
+            int next4 = nextCandidateForQuota(element1, version);
+            if (next4 != version) {
+                return next4;
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryQuota(DescribeQuotaResponse.Quota value, int version) {
+    private static int nextCandidateForQuota(DescribeQuotaResponse.Quota value, int version) {
         if (!value.taggedFields().existIn(version)) {
-            return false;
+            return version + 1;
         }
-        return true;
+        return version;
     }
 
     @Override

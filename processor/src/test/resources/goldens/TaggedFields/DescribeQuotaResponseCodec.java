@@ -290,40 +290,41 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     }
 
     @Override
-    protected boolean carries(DescribeQuotaResponse message, int version, int reference) {
-        return canCarry(message, reference, version);
+    protected int nextCandidateVersion(DescribeQuotaResponse message, int version, int reference) {
+        return nextCandidateForDescribeQuotaResponse(message, version, reference);
     }
 
-    private static boolean canCarry(DescribeQuotaResponse value, int reference, int version) {
+    private static int nextCandidateForDescribeQuotaResponse(DescribeQuotaResponse value,
+            int version, int reference) {
         if (version == 0 && value.message() != null) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.limit() != -1L) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.exceeded()) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.topics() == null || !value.topics().isEmpty())) {
-            return false;
+            return 1;
         }
         if (version == 0 && value.leader() != null) {
-            return false;
+            return 1;
         }
         if (version == 0 && !isDefaultBroker(value.origin())) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.history() == null || value.history().length != 0)) {
-            return false;
+            return 1;
         }
         if (version == 0 && ((reference < 0 || reference >= 1)
                 && value.id() != null && !Uuids.ZERO.equals(value.id()))) {
-            return false;
+            return 1;
         }
         if (version <= 1 && !"".equals(value.late())) {
-            return false;
+            return 2;
         }
-        return true;
+        return version;
     }
 
     private static DescribeQuotaResponse.Broker defaultBroker() {

@@ -191,36 +191,40 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     @Override
-    protected boolean carries(DescribeQuotaRequest message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(DescribeQuotaRequest message, int version, int reference) {
+        return nextCandidateForDescribeQuotaRequest(message, version);
     }
 
-    private static boolean canCarry(DescribeQuotaRequest value, int version) {
+    private static int nextCandidateForDescribeQuotaRequest(DescribeQuotaRequest value,
+            int version) {
         if (version == 0 && value.deadline() != 9223372036854775807L) {
-            return false;
+            return 1;
         }
         if (version == 0 && !value.unknown().isEmpty()) {
-            return false;
+            return version + 1;
         }
         if (!value.unknown().existIn(version)) {
-            return false;
+            return version + 1;
         }
-        for (var element1 : value.entries()) {
-            if (!canCarryEntry(element1, version)) {
-                return false;
+        var list2 = indexed(value.entries());
+        for (int index3 = 0; index3 < list2.size(); index3++) {
+            var element1 = list2.get(index3);
+            int next4 = nextCandidateForEntry(element1, version);
+            if (next4 != version) {
+                return next4;
             }
         }
-        return true;
+        return version;
     }
 
-    private static boolean canCarryEntry(DescribeQuotaRequest.Entry value, int version) {
+    private static int nextCandidateForEntry(DescribeQuotaRequest.Entry value, int version) {
         if (version == 0 && !value.rest().isEmpty()) {
-            return false;
+            return version + 1;
         }
         if (!value.rest().existIn(version)) {
-            return false;
+            return version + 1;
         }
-        return true;
+        return version;
     }
 
     @Override

@@ -110,18 +110,18 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
     }
 
     @Override
-    protected boolean carries(QuotaPlace message, int version, int reference) {
-        return canCarry(message, version);
+    protected int nextCandidateVersion(QuotaPlace message, int version, int reference) {
+        return nextCandidateForQuotaPlace(message, version);
     }
 
-    private static boolean canCarry(QuotaPlace value, int version) {
+    private static int nextCandidateForQuotaPlace(QuotaPlace value, int version) {
         if (version == 0 && value.address() != 4294967295L) {
-            return false;
+            return 1;
         }
         if (version == 0 && (value.addresses() == null || !value.addresses().isEmpty())) {
-            return false;
+            return 1;
         }
-        return true;
+        return version;
     }
 
     @Override

@@ -56,7 +56,7 @@ final class LowestVersion<T> implements ToIntFunction<T> {
 
     private int withDrops(T value) {
         for (int reference = highest; reference >= lowest; reference--) {
-            if (carries(value, reference, reference)) {
+            if (next(value, reference, reference) == reference) {
                 // Rewriting the decoded value must give equal bytes, so it gets the version that it would get then.
                 return lowest(value, reference);
             }
@@ -70,20 +70,23 @@ final class LowestVersion<T> implements ToIntFunction<T> {
     }
 
     private int lowest(T value, int reference) {
-        for (int version = lowest; version <= highest; version++) {
-            if (carries(value, version, reference)) {
+        int version = lowest;
+        while (version <= highest) {
+            int next = next(value, version, reference);
+            if (next == version) {
                 return version;
             }
+            version = next;
         }
         return -1;
     }
 
-    private boolean carries(T value, int version, int reference) {
+    private int next(T value, int version, int reference) {
         try {
-            return codec.carries(value, version, reference);
+            return codec.nextCandidateVersion(value, version, reference);
         } catch (RuntimeException e) {
             // A null element, or a value that an adapter rejects: encoding reports it with its path.
-            return false;
+            return version + 1;
         }
     }
 }

@@ -65,7 +65,7 @@ public abstract class MessageCodec<T> {
     }
 
     /**
-     * Creates a codec that supports {@linkplain #lowestVersionIn version ranges}, and so overrides {@link #carries} unless
+     * Creates a codec that supports {@linkplain #lowestVersionIn version ranges}, and so overrides {@link #nextCandidateVersion} unless
      * every version carries every value.
      *
      * @param stableVersions the versions that are not drafts; a schema has that fact only for requests
@@ -132,13 +132,13 @@ public abstract class MessageCodec<T> {
     protected abstract int writeMessage(Output out, int at, T message, int version);
 
     /**
-     * Returns whether a version carries the message without loss. For a message that no version can write, it may return
-     * either result or throw.
+     * Returns {@code version} if it carries the message without loss, and otherwise a higher number such that no version
+     * between the two does. For a message that no version can write, it may do either or throw.
      *
      * @param reference a version whose dropped {@code ignorable} values do not count as lost, or -1 if all of them count
      */
-    protected boolean carries(T message, int version, int reference) {
-        return true;
+    protected int nextCandidateVersion(T message, int version, int reference) {
+        return version;
     }
 
     /**

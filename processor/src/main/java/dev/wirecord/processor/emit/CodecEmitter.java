@@ -62,7 +62,7 @@ public final class CodecEmitter {
                 .addMethod(read())
                 .addMethod(write())
                 .addMethods(methods)
-                .addMethods(new CarriesEmitter(message, spans, names, accessors).methods())
+                .addMethods(new VersionChoiceEmitter(message, spans, names, accessors).methods())
                 .addMethods(int32Lists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(accessors.methods())

@@ -34,7 +34,7 @@ final class MethodNames {
         Stream<String> inherited =
                 Stream.of(MessageCodec.class.getDeclaredMethods()).map(Method::getName);
         Stream<String> defaults = message.structs().stream()
-                .flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct), canCarry(struct)));
+                .flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct), nextCandidate(struct)));
         return Stream.concat(inherited, defaults).toList();
     }
 
@@ -61,8 +61,8 @@ final class MethodNames {
         return "require" + part(struct) + "Representable";
     }
 
-    String canCarry(StructModel struct) {
-        return "canCarry" + part(struct);
+    String nextCandidate(StructModel struct) {
+        return "nextCandidateFor" + struct.schema().name();
     }
 
     static String isDefault(StructModel struct) {

@@ -6,14 +6,17 @@ import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.ListConversion;
 import dev.wirecord.processor.conversion.MapConversion;
 import dev.wirecord.processor.conversion.OptionalConversion;
+import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.conversion.StructSetConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /**
- * Emits statements that visit the records inside a component and return false if one fails its check. They walk the Java
+ * Emits statements that visit the records inside a component and return the next candidate version if one fails its check. They walk the Java
  * value, because converting a map or a set to its wire value would sort it.
  */
 final class NestedStructs {
@@ -24,32 +27,41 @@ final class NestedStructs {
         /** Returns whether the struct has anything to check. */
         boolean isChecked(StructModel struct);
 
-        /** Emits the condition that a record passes. */
-        CodeBlock call(StructModel struct, CodeBlock value, MethodBody body);
+        /** Emits the next candidate version for a record. */
+        CodeBlock call(StructModel struct, CodeBlock value);
     }
+
+    static final String NEXT_VERSION = "version + 1";
 
     private final Checks checks;
     private final Accessors accessors;
-    private final MethodBody body;
-    private int locals;
+    private final Set<String> locals;
+    private final OptionalInt end;
 
-    NestedStructs(Checks checks, Accessors accessors, MethodBody body) {
+    /**
+     * Creates an emitter for one component.
+     *
+     * @param locals the variables that the method has so far
+     * @param end the first later version without the component, which may drop it whatever it holds
+     */
+    NestedStructs(Checks checks, Accessors accessors, Set<String> locals, OptionalInt end) {
         this.checks = checks;
         this.accessors = accessors;
-        this.body = body;
+        this.locals = locals;
+        this.end = end;
     }
 
-    static CodeBlock rejectIf(CodeBlock condition) {
+    static CodeBlock rejectIf(CodeBlock condition, Object next) {
         return CodeBlock.builder()
                 .beginControlFlow("if ($L)", condition)
-                .addStatement("return false")
+                .addStatement("return $L", next)
                 .endControlFlow()
                 .build();
     }
 
     /** Emits the check that unknown tagged fields do not move to a lower version. */
-    static CodeBlock checkTaggedFields(CodeBlock value, MethodBody body) {
-        return rejectIf(CodeBlock.of("!$L.existIn($L)", value, body.version()));
+    static CodeBlock checkTaggedFields(CodeBlock value) {
+        return rejectIf(CodeBlock.of("!$L.existIn(version)", value), NEXT_VERSION);
     }
 
     /** Emits the check of a field whose struct {@linkplain Checks#isChecked is checked}. */
@@ -87,15 +99,36 @@ final class NestedStructs {
             return cases(sealed, struct, value);
         }
         if (!isArray) {
-            return rejectIf(CodeBlock.of("!$L", checks.call(struct, value, body)));
+            return checkRecord(struct, value);
         }
         String element = local("element");
         CodeBlock each = CodeBlock.of("$N", element);
+        if (conversion instanceof Plain || conversion instanceof ListConversion) {
+            String list = local("list");
+            String index = local("index");
+            return CodeBlock.builder()
+                    .addStatement("var $N = indexed($L)", list, value)
+                    .beginControlFlow("for (int $1N = 0; $1N < $2N.size(); $1N++)", index, list)
+                    .addStatement("var $N = $N.get($N)", element, list, index)
+                    .add(check(elementOf(conversion), struct, false, each))
+                    .endControlFlow()
+                    .build();
+        }
         boolean isMap = conversion instanceof MapConversion;
         return CodeBlock.builder()
                 .beginControlFlow("for (var $N : $L$L)", element, value, isMap ? ".values()" : "")
                 .add(isMap ? check(struct.field("value"), each) : check(elementOf(conversion), struct, false, each))
                 .endControlFlow()
+                .build();
+    }
+
+    private CodeBlock checkRecord(StructModel struct, CodeBlock value) {
+        String next = local("next");
+        return CodeBlock.builder()
+                .addStatement("int $N = $L", next, checks.call(struct, value))
+                .add(rejectIf(
+                        CodeBlock.of("$N != version", next),
+                        end.isPresent() ? CodeBlock.of("$T.min($N, $L)", Math.class, next, end.getAsInt()) : next))
                 .build();
     }
 
@@ -115,25 +148,28 @@ final class NestedStructs {
         for (FieldModel field : union.fields()) {
             if (checks.isChecked(field.struct())) {
                 String name = local("known");
-                code.add(rejectIf(CodeBlock.of(
-                        "$N instanceof $T $N && !$L",
-                        local,
-                        field.struct().className(),
-                        name,
-                        checks.call(field.struct(), CodeBlock.of("$N", name), body))));
+                code.beginControlFlow(
+                                "if ($N instanceof $T $N)",
+                                local,
+                                field.struct().className(),
+                                name)
+                        .add(checkRecord(field.struct(), CodeBlock.of("$N", name)))
+                        .endControlFlow();
             }
         }
         SealedConversion.Case fallback = sealed.fallback();
         if (fallback != null) {
             String name = local("unknown");
             code.beginControlFlow("if ($N instanceof $T $N)", local, fallback.type(), name)
-                    .add(checkTaggedFields(CodeBlock.of("$N.$N()", name, fallback.component()), body))
+                    .add(checkTaggedFields(CodeBlock.of("$N.$N()", name, fallback.component())))
                     .endControlFlow();
         }
         return code.build();
     }
 
     private String local(String role) {
-        return role + ++locals;
+        String name = role + (locals.size() + 1);
+        locals.add(name);
+        return name;
     }
 }

@@ -207,6 +207,21 @@ class VersionRangeTest {
         return NESTS.encodeWithVersion(nest, version(NESTS, "0+", nest));
     }
 
+    @KafkaMessage(type = MessageType.DATA, versions = "0-3")
+    record RangeEnded(
+            @KafkaField(versions = "0-1", ignorable = true) Late late) {
+        record Late(
+                @KafkaField(versions = "0") int gone,
+                @KafkaField(versions = "1+") int added) {}
+    }
+
+    @Test
+    void aStructThatNoVersionCarriesIsDroppedWhereItHasEnded() {
+        RangeEnded value = new RangeEnded(new RangeEnded.Late(1, 1));
+
+        assertEquals(2, version(VersionRangeTest_RangeEndedCodec.INSTANCE, "0+", value));
+    }
+
     @Test
     void invalidValuesGetTheEncodersError() {
         RangeNest hasNull = nest().list(Arrays.asList(new Part(0), null)).build();

@@ -14,27 +14,29 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
 import javax.lang.model.element.Modifier;
 
 /**
- * Emits the methods that say whether a version carries a value, from which a version range chooses. They look only at what
- * the version lacks, so a struct that all versions carry gets no method and its lists are not traversed.
+ * Emits {@code MessageCodec.nextCandidateVersion}, with which a version range chooses. Its methods look only at what the
+ * version lacks, so a struct that all versions carry gets no method and its lists are not traversed.
  */
-final class CarriesEmitter implements NestedStructs.Checks {
+final class VersionChoiceEmitter implements NestedStructs.Checks {
 
     private static final CodeBlock NONE = CodeBlock.of("");
+    private static final CodeBlock NO_VERSION = CodeBlock.of("$T.MAX_VALUE", Integer.class);
 
     private final MessageModel message;
     private final List<VersionSpan> spans;
     private final MethodNames names;
     private final Accessors accessors;
-    private final MethodBody.VersionTakers takers = new MethodBody.VersionTakers();
+
     private final Set<StructModel> referenceTakers = new HashSet<>();
     private final Map<StructModel, Set<Integer>> checkedVersions = new HashMap<>();
 
-    CarriesEmitter(MessageModel message, List<VersionSpan> spans, MethodNames names, Accessors accessors) {
+    VersionChoiceEmitter(MessageModel message, List<VersionSpan> spans, MethodNames names, Accessors accessors) {
         this.message = message;
         this.spans = spans;
         this.names = names;
@@ -68,55 +70,69 @@ final class CarriesEmitter implements NestedStructs.Checks {
     }
 
     private MethodSpec override() {
-        return MethodSpec.methodBuilder("carries")
+        return MethodSpec.methodBuilder("nextCandidateVersion")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
-                .returns(TypeName.BOOLEAN)
+                .returns(TypeName.INT)
                 .addParameter(message.body().className(), "message")
                 .addParameter(TypeName.INT, "version")
                 .addParameter(TypeName.INT, "reference")
-                .addStatement(
-                        "return $L", call(message.body(), CodeBlock.of("message"), new MethodBody(takers, List.of(0))))
+                .addStatement("return $L", call(message.body(), CodeBlock.of("message")))
                 .build();
     }
 
     private MethodSpec method(StructModel struct, List<Integer> versions) {
-        MethodBody body = new MethodBody(takers, versions);
+        MethodBody body = new MethodBody(new MethodBody.VersionTakers(), versions);
         for (FieldModel field : struct.fields()) {
-            reject(body, version -> isLost(field, version));
+            Versions present = field.schema().versions();
+
+            CodeBlock isNull = CodeBlock.of("$L == null", Accessors.javaValue("value", field));
+            reject(body, version -> version < present.lowest() ? isLost(field) : NONE, present.lowest());
+            reject(body, version -> version > present.highest() ? isLost(field) : NONE, NO_VERSION);
+            reject(
+                    body,
+                    version -> present.contains(version) && lacksNull(field, version) ? isNull : NONE,
+                    NestedStructs.NEXT_VERSION);
         }
         if (struct.keepsTaggedFields()) {
             CodeBlock unknown = CodeBlock.of("value.$N()", struct.taggedFields());
-            reject(body, version -> isFlexible(struct, version) ? NONE : CodeBlock.of("!$L.isEmpty()", unknown));
-            body.add(NestedStructs.checkTaggedFields(unknown, body));
+            reject(
+                    body,
+                    version -> isFlexible(struct, version) ? NONE : CodeBlock.of("!$L.isEmpty()", unknown),
+                    NestedStructs.NEXT_VERSION);
+            body.add(NestedStructs.checkTaggedFields(unknown));
         }
         // Last, because a loop costs more than the checks above.
-        NestedStructs nested = new NestedStructs(this, accessors, body);
+        Set<String> locals = new HashSet<>();
         for (FieldModel field : struct.fields()) {
             if (versions.stream().anyMatch(version -> hasNestedCheck(field, version))) {
-                CodeBlock check = nested.check(field, Accessors.javaValue("value", field));
+                Versions present = field.schema().versions();
+                OptionalInt end =
+                        present.highest() < message.schema().versions().highest()
+                                ? OptionalInt.of(present.highest() + 1)
+                                : OptionalInt.empty();
+                CodeBlock check = new NestedStructs(this, accessors, locals, end)
+                        .check(field, Accessors.javaValue("value", field));
                 body.add(body.branch(version -> hasNestedCheck(field, version) ? check : NONE)
                         .toStatements());
             }
         }
-        body.statement("return true");
-        String name = names.canCarry(struct);
+        body.statement("return $N", body.version());
+        MethodSpec method = body.toMethod(names.nextCandidate(struct), TypeName.INT, struct.className(), "value");
         return referenceTakers.contains(struct)
-                ? body.toMethod(name, TypeName.BOOLEAN, struct.className(), "value", TypeName.INT, "reference")
-                : body.toMethod(name, TypeName.BOOLEAN, struct.className(), "value");
+                ? method.toBuilder().addParameter(TypeName.INT, "reference").build()
+                : method;
     }
 
-    private static void reject(MethodBody body, IntFunction<CodeBlock> condition) {
-        body.branch(condition).conditions().forEach(isLost -> body.add(NestedStructs.rejectIf(isLost)));
+    private static void reject(MethodBody body, IntFunction<CodeBlock> condition, Object next) {
+        body.branch(condition).conditions().forEach(isLost -> body.add(NestedStructs.rejectIf(isLost, next)));
     }
 
-    /** Returns the condition that a version loses or rejects the field's own value; empty if it never does. */
-    private CodeBlock isLost(FieldModel field, int version) {
+    /** Returns the condition that a version without the field loses its value. */
+    private CodeBlock isLost(FieldModel field) {
         FieldSchema schema = field.schema();
         CodeBlock value = Accessors.javaValue("value", field);
-        if (schema.isPresent(version)) {
-            return lacksNull(field, version) ? CodeBlock.of("$L == null", value) : NONE;
-        }
+
         return schema.ignorable()
                 ? CodeBlock.of("$L$W&& $L", isInReference(schema.versions()), accessors.isGiven(field, value))
                 : accessors.isSet(field, value);
@@ -174,9 +190,11 @@ final class CarriesEmitter implements NestedStructs.Checks {
     }
 
     @Override
-    public CodeBlock call(StructModel struct, CodeBlock value, MethodBody body) {
-        return referenceTakers.contains(struct)
-                ? body.call(names.canCarry(struct), value, "reference")
-                : body.call(names.canCarry(struct), value);
+    public CodeBlock call(StructModel struct, CodeBlock value) {
+        return CodeBlock.of(
+                "$N($L, version$L)",
+                names.nextCandidate(struct),
+                value,
+                referenceTakers.contains(struct) ? ", reference" : "");
     }
 }
