@@ -29,4 +29,7 @@ external fun DependencyHandler.testAnnotationProcessor(notation: Any): Dependenc
 val TaskContainer.compileJava: TaskProvider<JavaCompile>
     external get
 
+val TaskContainer.compileTestJava: TaskProvider<JavaCompile>
+    external get
+
 external operator fun <T : Task> TaskProvider<T>.invoke(block: T.() -> Unit)

@@ -32,10 +32,12 @@ class GradlePageTest {
 
     /** The build files in the order of the page. */
     private GradleProject project(int index) throws IOException {
-        Files.writeString(
-                folder.resolve("build.gradle"),
-                blocks("kotlin", MANUAL.resolve("gradle.md")).get(index));
+        Files.writeString(folder.resolve("build.gradle"), buildFiles().get(index));
         return new GradleProject(folder, home);
+    }
+
+    static List<String> buildFiles() throws IOException {
+        return blocks("kotlin", MANUAL.resolve("gradle.md"));
     }
 
     private static List<String> blocks(String language, Path page) throws IOException {
@@ -67,7 +69,7 @@ class GradlePageTest {
                 "-d",
                 folder.resolve("classes").toString(),
                 "src/test/kotlin/Accessors.kt"));
-        List<String> files = blocks("kotlin", MANUAL.resolve("gradle.md"));
+        List<String> files = buildFiles();
         for (String file : files) {
             Path source = folder.resolve("Build" + arguments.size() + ".kt");
             Files.writeString(source, "private fun org.gradle.api.Project.build() {\n" + file + "}\n");
@@ -104,6 +106,7 @@ class GradlePageTest {
         project.compile("compileJava");
 
         assertEquals(blocks("text", page).get(0), project.run("main", "Greeting"));
+        assertTrue(Files.readString(folder.resolve("wire.lock")).contains("GreetRequest: request 1000, versions 0-1"));
     }
 
     @Test

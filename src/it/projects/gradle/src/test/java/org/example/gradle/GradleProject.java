@@ -8,12 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.gradle.api.Project;
+import org.gradle.api.internal.file.FileCollectionFactory;
 import org.gradle.api.internal.project.ProjectInternal;
+import org.gradle.api.internal.tasks.properties.DefaultTaskProperties;
+import org.gradle.api.internal.tasks.properties.InputFilePropertySpec;
+import org.gradle.api.internal.tasks.properties.PropertyWalker;
+import org.gradle.api.internal.tasks.properties.TaskProperties;
 import org.gradle.api.tasks.compile.JavaCompile;
+import org.gradle.execution.ProjectExecutionServices;
+import org.gradle.internal.fingerprint.FileCollectionFingerprinterRegistry;
+import org.gradle.internal.hash.HashCode;
+import org.gradle.internal.snapshot.FileSystemMirror;
+import org.gradle.internal.snapshot.impl.DefaultFileSystemMirror;
 import org.gradle.testfixtures.ProjectBuilder;
 
 /**
@@ -36,6 +48,25 @@ final class GradleProject {
 
     JavaCompile task(String name) {
         return (JavaCompile) project.getTasks().getByName(name);
+    }
+
+    /** Returns Gradle's hash of each file input of a task. Gradle skips the task if none of them has changed. */
+    Map<String, String> inputHashes(String task) {
+        ProjectExecutionServices services = new ProjectExecutionServices((ProjectInternal) project);
+        // Gradle caches file contents until the end of a build.
+        ((DefaultFileSystemMirror) services.get(FileSystemMirror.class)).beforeOutputChange();
+        FileCollectionFingerprinterRegistry fingerprinters = services.get(FileCollectionFingerprinterRegistry.class);
+        TaskProperties properties = DefaultTaskProperties.resolve(
+                services.get(PropertyWalker.class), services.get(FileCollectionFactory.class), task(task));
+        Map<String, String> hashes = new TreeMap<>();
+        for (InputFilePropertySpec input : properties.getInputFileProperties()) {
+            HashCode hash = fingerprinters
+                    .getFingerprinter(input.getNormalizer())
+                    .fingerprint(input.getPropertyFiles())
+                    .getHash();
+            hashes.put(input.getPropertyName(), hash.toString());
+        }
+        return hashes;
     }
 
     /** Compiles what the task would compile, to where it would. */
