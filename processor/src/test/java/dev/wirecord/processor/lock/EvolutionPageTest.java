@@ -2,86 +2,218 @@ package dev.wirecord.processor.lock;
 
 import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compiles the page's examples in order against one lock, and checks the results in their comments. */
+/** Applies each section of the page to the locked first release, and checks the results in the comments. */
 class EvolutionPageTest extends OrderFixture {
 
+    private static final String FIRST_RELEASE = "The first release";
+    private static final String WIDEN = "Widen an int to a long";
+    private static final Map<String, List<String>> NOTES =
+            Map.of(WIDEN, List.of("[LockRenamed]"), "Rename a field or change its Java type", List.of("[LockRenamed]"));
+    private static final String OLD = "old.";
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");
-    private static final String EXAMPLE = """
-            public class Example {
-                public static Object run() {
-                    var codec = dev.wirecord.codec.CodecRegistry.load(Order.class.getClassLoader()).codec(Order.class);
-                    return %s
+    private static final String CALLER = """
+            import dev.wirecord.codec.MessageCodec;
+            import dev.wirecord.schema.Versions;
+            import dev.wirecord.type.OpenEnum;
+
+            public class Caller {
+                static final OpenEnum<Status> PAID = OpenEnum.of(Status.PAID);
+                static final TaggedFields EMPTY = TaggedFields.EMPTY;
+                static final MessageCodec<Order> CODEC = OrderCodec.INSTANCE;
+
+                static byte[] write(int version, Order order) {
+                    return CODEC.encodeWithVersion(order, version);
                 }
 
-                static byte[] hex(String text) {
-                    return java.util.HexFormat.of().parseHex(text.replace(" ", ""));
+                static byte[] write(String range, Order order) {
+                    return write(CODEC.lowestVersionIn(Versions.parse(range)).applyAsInt(order), order);
                 }
+
+                static Order read(String hex) {
+                    return CODEC.decodeWithVersion(java.util.HexFormat.of().parseHex(hex.replace(" ", "")));
+                }
+
+                static byte[] rewrite(int version, String hex) {
+                    return write(version, read(hex));
+                }
+
+                static byte[] rewrite(String range, String hex) {
+                    return write(range, read(hex));
+                }
+
+                %s
             }
             """;
 
     private final Map<String, JavaFileObject> types = new TreeMap<>();
+    private final List<Workspace> releases = new ArrayList<>();
 
-    @Test
-    void examplesCompileAndGiveTheResultsShown() throws Exception {
-        Matcher block = BLOCK.matcher(
-                Files.readString(Path.of("../src/site/evolution.md")).replace("\r", ""));
-        while (block.find()) {
+    @BeforeEach
+    void lockTheFirstRelease() throws IOException {
+        releaseFirstBlock(FIRST_RELEASE);
+    }
+
+    static Stream<String> sectionsWithCode() throws IOException {
+        return sections().entrySet().stream()
+                .filter(section -> !section.getValue().isEmpty())
+                .map(Map.Entry::getKey);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sectionsWithCode")
+    void examplesCompileAndGiveTheResultsShown(String heading) throws Exception {
+        for (MatchResult block : sections().get(heading)) {
             String text = block.group(2);
             if (block.group(1).equals("diff")) {
-                String[] lines = text.split("\n", -1);
-                editLock(lines[0].substring(1), lines[1].substring(1));
-            } else if (text.startsWith("codec.")) {
-                for (String line : text.lines().toList()) {
-                    run(line);
-                }
+                List<String> lines = text.lines().toList();
+                editLock(lines.get(0).substring(1), lines.get(1).substring(1));
+            } else if (TYPE_NAME.matcher(text).find()) {
+                release(heading, text);
             } else {
-                replaceTypes(text);
+                assertResults(text);
             }
         }
-        assertLockContains("shop.Order: data, versions 2-4, flexible 3+");
     }
 
-    private void replaceTypes(String text) throws IOException {
-        for (String declaration : text.split("\n\n", -1)) {
+    @Test
+    void compiledCallerNeedsTheSecondaryConstructor() throws Exception {
+        String call = "write(\"0+\", new Order(250, PAID, EMPTY));";
+        Path caller = compileCaller(latest(), List.of(call));
+
+        releaseFirstBlock("Add a field");
+        assertEquals("NoSuchMethodError", run(caller, 0, latest()));
+
+        releaseFirstBlock("Keep compiled callers working");
+        assertEquals("0000" + "000000fa" + "01" + "00", run(caller, 0, latest()));
+    }
+
+    @Test
+    void widenedNumberChangesItsVersionExactlyAtTheLimitsOfInt() throws Exception {
+        releaseFirstBlock(WIDEN);
+
+        assertResults("""
+                write("0+", new Order(0L, PAID, EMPTY)); // 0000 00000000 01 00
+                write("0+", new Order(2147483647L, PAID, EMPTY)); // 0000 7fffffff 01 00
+                write("0+", new Order(-2147483648L, PAID, EMPTY)); // 0000 80000000 01 00
+                write("0+", new Order(2147483648L, PAID, EMPTY)); // 0001 00000000 01 0000000080000000 00
+                write("0+", new Order(-2147483649L, PAID, EMPTY)); // 0001 00000000 01 ffffffff7fffffff 00
+                write("0+", new Order(Long.MIN_VALUE, PAID, EMPTY)); // 0001 00000000 01 8000000000000000 00
+                read("0000 80000000 01 00").cents(); // -2147483648
+                rewrite("0+", "0000 ffffffff 01 00"); // 0000 ffffffff 01 00
+                read("0001 00000000 01 7fffffffffffffff 00").cents(); // 9223372036854775807
+                rewrite(1, "0000 000000fa 01 00"); // 0001 000000fa 01 0000000000000000 00
+                write(0, new Order(2147483648L, PAID, EMPTY)); // UnsupportedVersionException
+                """);
+    }
+
+    /** Returns the code blocks under each second-level heading. */
+    private static Map<String, List<MatchResult>> sections() throws IOException {
+        String page = Files.readString(Path.of("../src/site/evolution.md")).replace("\r", "");
+        Map<String, List<MatchResult>> sections = new LinkedHashMap<>();
+        for (String section : page.split("\n## ", -1)) {
+            sections.put(
+                    section.substring(0, section.indexOf('\n')),
+                    BLOCK.matcher(section).results().toList());
+        }
+        return sections;
+    }
+
+    private void releaseFirstBlock(String heading) throws IOException {
+        release(heading, sections().get(heading).get(0).group(2));
+    }
+
+    private Workspace latest() {
+        return releases.get(releases.size() - 1);
+    }
+
+    /** Replaces the declared types, and compiles all types against the lock. */
+    private void release(String heading, String declarations) throws IOException {
+        for (String declaration : declarations.split("\n\n(?=\\S)", -1)) {
             Matcher name = TYPE_NAME.matcher(declaration);
             assertTrue(name.find(), declaration);
-            types.put(name.group(1), source("shop." + name.group(1), declaration));
+            types.put(
+                    name.group(1), source("shop." + name.group(1), "import dev.wirecord.type.OpenEnum;" + declaration));
         }
-        assertCompiles(clean(), types.values().toArray(JavaFileObject[]::new));
+        Workspace workspace = clean();
+        assertNotes(
+                NOTES.getOrDefault(heading, List.of()),
+                workspace,
+                types.values().toArray(JavaFileObject[]::new));
+        releases.add(workspace);
     }
 
-    private void run(String line) throws Exception {
-        Workspace workspace = clean("-Awirecord.lock.mode=check");
-        JavaFileObject example = source("shop.Example", EXAMPLE.formatted(line));
-        assertCompiles(
-                workspace,
-                Stream.concat(types.values().stream(), Stream.of(example)).toArray(JavaFileObject[]::new));
-        Object result = workspace
-                .classLoader()
-                .loadClass("shop.Example")
-                .getMethod("run")
-                .invoke(null);
-        String shown = line.substring(line.indexOf("// ") + 3);
-        if (result instanceof byte[] bytes) {
-            assertEquals(shown.replace(" ", ""), HexFormat.of().formatHex(bytes), line);
-        } else {
-            assertEquals(shown, result.toString(), line);
+    private void assertResults(String block) throws Exception {
+        List<String> current =
+                block.lines().filter(line -> !line.startsWith(OLD)).toList();
+        List<String> old = block.lines()
+                .filter(line -> line.startsWith(OLD))
+                .map(line -> line.substring(OLD.length()))
+                .toList();
+        assertResults(latest(), current);
+        if (!old.isEmpty()) {
+            assertResults(releases.get(releases.size() - 2), old);
+        }
+    }
+
+    private void assertResults(Workspace release, List<String> lines) throws Exception {
+        assertFalse(lines.isEmpty());
+        Path caller = compileCaller(release, lines);
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            String shown = line.substring(line.indexOf("// ") + 3);
+            assertEquals(shown.replace(" ", ""), run(caller, i, release), line);
+        }
+    }
+
+    /** Compiles one method per line into a directory of its own, so that it can run against another release. */
+    private Path compileCaller(Workspace release, List<String> lines) throws IOException {
+        String methods = IntStream.range(0, lines.size())
+                .mapToObj(i -> "public static Object line%d() { return %s\n}".formatted(i, lines.get(i)))
+                .collect(Collectors.joining("\n"));
+        Path classes = Files.createTempDirectory(folder, "caller");
+        assertCompiles(new Workspace(classes).with(release), source("shop.Caller", CALLER.formatted(methods)));
+        return classes;
+    }
+
+    /** Returns the result of a line as text: bytes in hex, or the class name of what it throws. */
+    private static String run(Path caller, int line, Workspace release) throws ReflectiveOperationException {
+        try {
+            Object result = new Workspace(caller)
+                    .with(release)
+                    .classLoader()
+                    .loadClass("shop.Caller")
+                    .getMethod("line" + line)
+                    .invoke(null);
+            return result instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : result.toString();
+        } catch (InvocationTargetException e) {
+            return e.getCause().getClass().getSimpleName();
         }
     }
 }
