@@ -24,9 +24,7 @@ final class JavaFactsCheck {
     JavaFacts check(FieldSite site) {
         JavaFacts locked = site.releasedFacts();
         JavaFacts now = site.pair().now().facts();
-        if (!site.scope().retired()) {
-            checkName(site, locked.retired() && !now.retired());
-        }
+        checkName(site, locked.retired() && !now.retired());
         if (site.retired()) {
             if (now.retired() && !locked.retired() && !site.scope().retired()) {
                 note(

@@ -37,7 +37,7 @@ final class NewFieldCheck {
         }
         for (int i = 0; i < now.size(); i++) {
             FieldDeclaration field = struct.fields().get(i);
-            if (now.get(i).versions().lowest() > message.highest() && isLive(field, struct, scope)) {
+            if (now.get(i).versions().lowest() > message.highest() && isLive(field, struct)) {
                 if (field.ignorable()) {
                     checkSetElement(field, struct, scope);
                 }
@@ -48,8 +48,9 @@ final class NewFieldCheck {
         }
     }
 
-    private static boolean isLive(FieldDeclaration field, StructDeclaration struct, StructScope scope) {
-        return !scope.retired() && !struct.retired().contains(field);
+    // A field inside a retired one counts as live: the lock takes it over now, and the tag may be restored later.
+    private static boolean isLive(FieldDeclaration field, StructDeclaration struct) {
+        return !struct.retired().contains(field);
     }
 
     /** Accepts a tagged field, which readers that do not know its tag skip (KIP-482). */
@@ -62,7 +63,7 @@ final class NewFieldCheck {
                     field.component(),
                     message,
                     advice.add(pair.now(), scope.versions()));
-        } else if (isLive(field, struct, scope)) {
+        } else if (isLive(field, struct)) {
             checkSetElement(field, struct, scope);
             checkNanDefault(field, pair.now());
             if (scope.keepsTags()) {

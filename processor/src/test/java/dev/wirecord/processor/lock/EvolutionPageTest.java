@@ -33,8 +33,13 @@ class EvolutionPageTest extends OrderFixture {
 
     private static final String FIRST_RELEASE = "The first release";
     private static final String WIDEN = "Widen an int to a long";
-    private static final Map<String, List<String>> NOTES =
-            Map.of(WIDEN, List.of("[LockRenamed]"), "Rename a field or change its Java type", List.of("[LockRenamed]"));
+    private static final Map<String, List<String>> NOTES = Map.of(
+            WIDEN,
+            List.of("[LockRenamed]"),
+            "Rename a field or change its Java type",
+            List.of("[LockRenamed]"),
+            "Retire a tag",
+            List.of("[LockBytesChange]"));
     private static final String OLD = "old.";
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");

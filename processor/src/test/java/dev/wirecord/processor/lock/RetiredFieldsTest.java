@@ -124,4 +124,19 @@ class RetiredFieldsTest extends OrderFixture {
         release(retiring(live, "@(tag = 2) float rate"), retired("rate"));
         assertRejected("[LockJavaType]", clean(), order("0", live + ", @(tag = 2) float rate", ""));
     }
+
+    @Test
+    void editsInsideARetiredFieldAreCheckedBecauseItMayBeRestored() throws IOException {
+        String live = DISCOUNT + ", " + TIP;
+        String retired = """
+                @KafkaRetired record Retired(@(tag = 2) Part part) {}
+                record Money(@(versions = "0") int dollars, @(versions = "1+") int cents) {}
+                record Part(%s, TaggedFields rest) {}
+                """;
+        release(order("0-1", live + ", @(tag = 2) Part part", "record Part(int a, TaggedFields rest) {}"));
+        release(order("0-1", live, retired.formatted("int a")), retired("part"));
+
+        assertRejected("[LockTagLayout]", clean(), order("0-1", live, retired.formatted("int a, @(tag = 0) Money m")));
+        release(order("0-1", live, retired.formatted("int b")), "[LockRenamed] Field A is now B");
+    }
 }
