@@ -47,10 +47,10 @@ public @interface KafkaMessage {
 
     /**
      * Marks the highest version as a draft, which is not added to the wire lock and may still change. The codec reads and
-     * writes it like any other version.
+     * writes it like any other version, but an open version range such as {@code "1+"} excludes it.
      *
      * <p>On a request, this also covers the response with the same API key, and brokers do not advertise the version
-     * unless unstable versions are enabled. On other message types it only affects the wire lock.
+     * unless unstable versions are enabled.
      */
     boolean latestVersionUnstable() default false;
 

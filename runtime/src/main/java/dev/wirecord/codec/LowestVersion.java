@@ -57,15 +57,14 @@ final class LowestVersion<T> implements ToIntFunction<T> {
     private int withDrops(T value) {
         for (int reference = highest; reference >= lowest; reference--) {
             if (next(value, reference, reference) == reference) {
-                // Rewriting the decoded value must give equal bytes, so it gets the version that it would get then.
+                // A value that is dropped anyway must not raise the version, which would lock out old readers.
                 return lowest(value, reference);
             }
         }
         // The encoder names the field. It accepts unknown tagged fields in every flexible version.
         codec.encodeWithVersion(value, highest);
         throw new UnsupportedVersionException(codec.name()
-                + " holds unknown tagged fields or sealed cases that were read in"
-                + " a version above " + highest + ", and may not exist in versions " + Versions.range(lowest, highest)
+                + " holds unknown tagged fields or sealed cases that were read in a version above " + highest + ", and may not exist in versions " + Versions.range(lowest, highest)
                 + ". Extend the version range, or upgrade this program to a record that has them");
     }
 

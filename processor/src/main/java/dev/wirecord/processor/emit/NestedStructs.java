@@ -16,8 +16,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Emits statements that visit the records inside a component and return the next candidate version if one fails its check. They walk the Java
- * value, because converting a map or a set to its wire value would sort it.
+ * Emits statements that visit the records inside a component and return the next candidate version if one fails its
+ * check. They walk the Java value, because converting a map or a set to its wire value would sort it.
  */
 final class NestedStructs {
 

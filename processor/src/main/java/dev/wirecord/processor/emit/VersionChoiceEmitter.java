@@ -32,7 +32,6 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
     private final List<VersionSpan> spans;
     private final MethodNames names;
     private final Accessors accessors;
-
     private final Set<StructModel> referenceTakers = new HashSet<>();
     private final Map<StructModel, Set<Integer>> checkedVersions = new HashMap<>();
 
@@ -85,7 +84,6 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
         MethodBody body = new MethodBody(new MethodBody.VersionTakers(), versions);
         for (FieldModel field : struct.fields()) {
             Versions present = field.schema().versions();
-
             CodeBlock isNull = CodeBlock.of("$L == null", Accessors.javaValue("value", field));
             reject(body, version -> version < present.lowest() ? isLost(field) : NONE, present.lowest());
             reject(body, version -> version > present.highest() ? isLost(field) : NONE, NO_VERSION);
@@ -132,7 +130,6 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
     private CodeBlock isLost(FieldModel field) {
         FieldSchema schema = field.schema();
         CodeBlock value = Accessors.javaValue("value", field);
-
         return schema.ignorable()
                 ? CodeBlock.of("$L$W&& $L", isInReference(schema.versions()), accessors.isGiven(field, value))
                 : accessors.isSet(field, value);

@@ -39,7 +39,6 @@ final class CodeLockCheck {
                 diagnostics.report(site.anchor(), LockProblem.LOCK_CODE_REMOVED, code, name, site.label());
                 isKept = false;
             } else if (!name.equals(now.get(code))) {
-
                 diagnostics.report(
                         site.anchor(),
                         LockProblem.LOCK_RENAMED,

@@ -33,6 +33,8 @@ final class NewFieldCheck {
         for (FieldPair pair : pairs) {
             if (pair.locked() == null) {
                 checkInLockedVersions(pair, struct, scope);
+            } else if (pair.locked().facts().retired() && !pair.now().facts().retired()) {
+                checkNanDefault(pair.declaration(), pair.now());
             }
         }
         for (int i = 0; i < now.size(); i++) {
@@ -92,7 +94,7 @@ final class NewFieldCheck {
                     field.anchor(),
                     LockProblem.LOCK_BYTES_CHANGE,
                     field.component(),
-                    "is new and has NaN in its default, and a tagged field with such a default is always written");
+                    "has NaN in its default, and a tagged field with such a default is always written");
         }
     }
 

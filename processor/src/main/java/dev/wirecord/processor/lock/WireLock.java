@@ -25,7 +25,6 @@ public final class WireLock {
 
     private final String file;
     private final SourceAnchor anchor;
-
     private final Diagnostics diagnostics;
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;

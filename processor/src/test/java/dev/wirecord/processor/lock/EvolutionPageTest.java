@@ -33,13 +33,11 @@ class EvolutionPageTest extends OrderFixture {
 
     private static final String FIRST_RELEASE = "The first release";
     private static final String WIDEN = "Widen an int to a long";
-    private static final Map<String, List<String>> NOTES = Map.of(
-            WIDEN,
-            List.of("[LockRenamed]"),
-            "Rename a field or change its Java type",
-            List.of("[LockRenamed]"),
-            "Retire a tag",
-            List.of("[LockBytesChange]"));
+
+    // The note that a declaration gets if it contains the text.
+    private static final Map<String, String> NOTES =
+            Map.of("smallCents", "[LockRenamed]", "Money total", "[LockRenamed]", "@KafkaRetired", "[LockBytesChange]");
+
     private static final String OLD = "old.";
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");
@@ -100,7 +98,7 @@ class EvolutionPageTest extends OrderFixture {
                 List<String> lines = text.lines().toList();
                 editLock(lines.get(0).substring(1), lines.get(1).substring(1));
             } else if (TYPE_NAME.matcher(text).find()) {
-                release(heading, text);
+                release(text);
             } else {
                 assertResults(text);
             }
@@ -151,7 +149,7 @@ class EvolutionPageTest extends OrderFixture {
     }
 
     private void releaseFirstBlock(String heading) throws IOException {
-        release(heading, sections().get(heading).get(0).group(2));
+        release(sections().get(heading).get(0).group(2));
     }
 
     private Workspace latest() {
@@ -159,7 +157,7 @@ class EvolutionPageTest extends OrderFixture {
     }
 
     /** Replaces the declared types, and compiles all types against the lock. */
-    private void release(String heading, String declarations) throws IOException {
+    private void release(String declarations) throws IOException {
         for (String declaration : declarations.split("\n\n(?=\\S)", -1)) {
             Matcher name = TYPE_NAME.matcher(declaration);
             assertTrue(name.find(), declaration);
@@ -168,7 +166,7 @@ class EvolutionPageTest extends OrderFixture {
         }
         Workspace workspace = clean();
         assertNotes(
-                NOTES.getOrDefault(heading, List.of()),
+                NOTES.keySet().stream().filter(declarations::contains).map(NOTES::get).toList(),
                 workspace,
                 types.values().toArray(JavaFileObject[]::new));
         releases.add(workspace);

@@ -100,7 +100,14 @@ class TagLayoutTest extends OrderFixture {
                         "0-1",
                         "@(tag = 0) Part part, @(tag = 1, absent = \"NaN\") OptionalDouble rate",
                         "record Part(int a, @(versions = \"1+\", defaultValue = \"NaN\") double b) {}"),
-                "[LockBytesChange] rate is new and has NaN in its default",
-                "[LockBytesChange] b is new and has NaN in its default");
+                "[LockBytesChange] rate has NaN in its default",
+                "[LockBytesChange] b has NaN in its default");
+    }
+
+    @Test
+    void aRestoredTagWithANanDefaultGetsThatNoteToo() throws IOException {
+        String rate = "@(tag = 0, defaultValue = \"NaN\") double rate";
+        release(order("0", "", "@KafkaRetired record Retired(" + rate + ") {}"));
+        release(order("0", rate, ""), "[LockTagRestored] rate", "[LockBytesChange] rate has NaN in its default");
     }
 }

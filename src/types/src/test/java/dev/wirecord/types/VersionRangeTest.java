@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +38,7 @@ class VersionRangeTest {
     @KafkaMessage(type = MessageType.DATA, versions = "1-4", flexible = "2+", latestVersionUnstable = true)
     record RangeOrder(
             @KafkaField(versions = "1-2") int shelf,
-            @KafkaField(nullable = "2+") @Nullable String item,
+            @KafkaField(nullable = "2+") String item,
             @KafkaField(versions = "3+") BigDecimal tip,
 
             @KafkaField(versions = "4+", adapter = LongText.class)
@@ -83,7 +82,7 @@ class VersionRangeTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
     record RangeNest(
             Part part,
-            @KafkaField(nullable = "0+") @Nullable Part nullable,
+            @KafkaField(nullable = "0+") Part nullable,
             Optional<Part> optional,
             List<Part> list,
             Part[] array,
@@ -124,7 +123,7 @@ class VersionRangeTest {
         "1-4, 0, tea, 0, gift, 4"
     })
     void choosesTheLowestVersionThatCarriesTheValue(
-            String range, int shelf, @Nullable String item, BigDecimal tip, String note, int expected) {
+            String range, int shelf, String item, BigDecimal tip, String note, int expected) {
         RangeOrder order = new RangeOrder(shelf, item, tip, note);
 
         assertEquals(expected, version(ORDERS, range, order));
