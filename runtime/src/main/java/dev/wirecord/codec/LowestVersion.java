@@ -64,7 +64,8 @@ final class LowestVersion<T> implements ToIntFunction<T> {
         // The encoder names the field. It accepts unknown tagged fields in every flexible version.
         codec.encodeWithVersion(value, highest);
         throw new UnsupportedVersionException(codec.name()
-                + " holds unknown tagged fields or sealed cases that were read in a version above " + highest + ", and may not exist in versions " + Versions.range(lowest, highest)
+                + " holds unknown tagged fields or sealed cases that were read in a version above " + highest
+                + ", and may not exist in versions " + Versions.range(lowest, highest)
                 + ". Extend the version range, or upgrade this program to a record that has them");
     }
 

@@ -166,7 +166,10 @@ class EvolutionPageTest extends OrderFixture {
         }
         Workspace workspace = clean();
         assertNotes(
-                NOTES.keySet().stream().filter(declarations::contains).map(NOTES::get).toList(),
+                NOTES.keySet().stream()
+                        .filter(declarations::contains)
+                        .map(NOTES::get)
+                        .toList(),
                 workspace,
                 types.values().toArray(JavaFileObject[]::new));
         releases.add(workspace);
