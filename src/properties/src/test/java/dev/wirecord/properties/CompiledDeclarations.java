@@ -2,6 +2,8 @@ package dev.wirecord.properties;
 
 import com.google.testing.compile.Compilation;
 import com.google.testing.compile.JavaFileObjects;
+import dev.wirecord.codec.CodecProvider;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.properties.ClassName.Location;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.tools.JavaFileObject;
@@ -20,7 +23,9 @@ import javax.tools.JavaFileObject;
 final class CompiledDeclarations {
 
     /** The generated provider. Only one in the unnamed package can list a message in that package. */
-    static final String PROVIDER = "AllCodecs";
+    private static final String PROVIDER = "AllCodecs";
+
+    static final String PROVIDER_OPTION = "-Awirecord.provider=" + PROVIDER;
 
     private static final String CLASS_OUTPUT = "/CLASS_OUTPUT/";
 
@@ -44,15 +49,31 @@ final class CompiledDeclarations {
         }
         Path directory = Files.createTempDirectory(folder, "jars");
         Path libraryJar = jar(Compilations.compileLibrary(library), directory.resolve("library.jar"));
-        Path programJar = jar(
-                Compilations.compile(libraryJar, program, "-Awirecord.provider=" + PROVIDER),
-                directory.resolve("program.jar"));
+        Path programJar =
+                jar(Compilations.compile(libraryJar, program, PROVIDER_OPTION), directory.resolve("program.jar"));
         return new URLClassLoader(
                 new URL[] {libraryJar.toUri().toURL(), programJar.toUri().toURL()},
                 CompiledDeclarations.class.getClassLoader());
     }
 
-    private static Path jar(Compilation compilation, Path jar) throws IOException {
+    /** Returns the codec that the generated provider lists for the declaration. */
+    static MessageCodec<?> codec(Declaration declaration, ClassLoader loader) throws ReflectiveOperationException {
+        CodecProvider provider =
+                (CodecProvider) loader.loadClass(PROVIDER).getConstructor().newInstance();
+        Class<?> record = declaration.body().name().load(loader);
+        return IntStream.range(0, provider.entries().size())
+                .mapToObj(provider::codec)
+                .filter(codec -> codec.recordType() == record)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Writes the class output to {@code jar}, and returns that path.
+     *
+     * @throws AssertionError if the compilation failed
+     */
+    static Path jar(Compilation compilation, Path jar) throws IOException {
         if (compilation.status() == Compilation.Status.FAILURE) {
             throw new AssertionError(compilation.diagnostics().stream()
                     .limit(5)

@@ -21,4 +21,20 @@ record Declaration(Struct body, int apiKey, Versions versions, Versions flexible
                 .distinct()
                 .toList();
     }
+
+    /** Returns a copy in which every use of the type with the given name is {@code replacement}. */
+    Declaration replace(ClassName name, Declared replacement) {
+        JavaType changed = body.map(
+                type -> type instanceof Declared declared && declared.name().equals(name) ? replacement : type);
+        return new Declaration((Struct) changed, apiKey, versions, flexible);
+    }
+
+    /** Returns a copy with a new definition of one type. */
+    Declaration with(Declared type) {
+        return replace(type.name(), type);
+    }
+
+    Declaration withVersions(Versions newVersions, Versions newFlexible) {
+        return new Declaration(body, apiKey, newVersions, newFlexible);
+    }
 }

@@ -3,6 +3,7 @@ package dev.wirecord.properties;
 import dev.wirecord.properties.JavaType.Declared;
 import dev.wirecord.properties.JavaType.EnumType;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
 import java.util.ArrayList;
@@ -57,14 +58,13 @@ final class DeclarationSource {
                 .map(other -> print(other).indent(4))
                 .collect(Collectors.joining());
         if (type instanceof Struct struct) {
-            return struct(struct) + " {\n" + nested + "}\n";
+            return struct(struct) + " {\n" + retired(struct).indent(4) + nested + "}\n";
         }
         if (type instanceof Union union) {
-            String cases = union.cases().stream()
-                    .map(each -> each.name().canonicalName())
-                    .collect(Collectors.joining(", "));
-            return "public sealed interface %s permits %s {\n%s}\n"
-                    .formatted(union.name().simpleName(), cases, nested);
+            return union(union, nested);
+        }
+        if (type instanceof TimeAdapter adapter) {
+            return timeAdapter(adapter);
         }
         return type instanceof Wrapper wrapper ? wrapper(wrapper) : enumType((EnumType) type);
     }
@@ -86,6 +86,36 @@ final class DeclarationSource {
             }
         }
         return struct.equals(declaration.body()) ? messageAnnotation() + header : header;
+    }
+
+    private static String retired(Struct struct) {
+        return struct.retired().isEmpty()
+                ? ""
+                : struct.retired().stream()
+                        .map(FieldSource::of)
+                        .collect(Collectors.joining(", ", "@KafkaRetired public record Retired(", ") {}"));
+    }
+
+    private static String union(Union union, String nested) {
+        List<String> cases = new ArrayList<>();
+        union.cases().forEach(each -> cases.add(each.name().canonicalName()));
+        String fallback = "";
+        if (union.hasFallback()) {
+            cases.add(union.fallbackName().canonicalName());
+            fallback = "    @KafkaUnknown record %s(dev.wirecord.type.TaggedFields fields) implements %s {}\n"
+                    .formatted(union.fallbackName().simpleName(), union.name().canonicalName());
+        }
+        return "public sealed interface %s permits %s {\n%s%s}\n"
+                .formatted(union.name().simpleName(), String.join(", ", cases), fallback, nested);
+    }
+
+    private static String timeAdapter(TimeAdapter adapter) {
+        return """
+                public interface %1$s {
+                    static long toWire(java.time.Instant time) { return time.toEpochMilli() - %2$dL; }
+                    static java.time.Instant fromWire(long millis) { return java.time.Instant.ofEpochMilli(millis + %2$dL); }
+                }
+                """.formatted(adapter.name().simpleName(), adapter.epochMillis());
     }
 
     private String messageAnnotation() {

@@ -9,6 +9,7 @@ import dev.wirecord.properties.JavaType.EnumType;
 import dev.wirecord.properties.JavaType.MapType;
 import dev.wirecord.properties.JavaType.Open;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
 import dev.wirecord.type.OpenEnum;
@@ -70,8 +71,8 @@ final class DeclarationValues {
                     ? unknown
                     : objects.fromLeaf(open, pick(random, open.known().constants()));
         }
-        if (type instanceof Boxed box) {
-            return next(box.primitive());
+        if (type instanceof Boxed || type instanceof TimeAdapter) {
+            return objects.fromLeaf(type, next(type.unwrapped()));
         }
         if (type instanceof MapType map) {
             Map<Object, Object> entries = new LinkedHashMap<>();

@@ -2,12 +2,10 @@ package dev.wirecord.properties;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.properties.ClassName.Location;
 import dev.wirecord.properties.DeclarationValues.Extra;
-import dev.wirecord.properties.JavaType.Declared;
 import dev.wirecord.properties.JavaType.Struct;
 import dev.wirecord.testing.RoundTrip;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +36,7 @@ class DeclarationsTest {
                 JavaObjects objects = new JavaObjects(loader);
                 for (Declaration declaration : declarations) {
                     each.input("the source", new DeclarationSource(declaration).toString());
-                    checkCodec(codec(declaration, loader), declaration, objects, each.random());
+                    checkCodec(CompiledDeclarations.codec(declaration, loader), declaration, objects, each.random());
                     checkCompanions(declaration, objects, each.random());
                 }
             }
@@ -60,18 +57,6 @@ class DeclarationsTest {
                     declarations.stream().map(DeclarationSource::new).toList().toString());
             throw e;
         }
-    }
-
-    private static MessageCodec<?> codec(Declaration declaration, ClassLoader loader)
-            throws ReflectiveOperationException {
-        CodecProvider provider = (CodecProvider)
-                loader.loadClass(CompiledDeclarations.PROVIDER).getConstructor().newInstance();
-        Class<?> record = declaration.body().name().load(loader);
-        return IntStream.range(0, provider.entries().size())
-                .mapToObj(provider::codec)
-                .filter(codec -> codec.recordType() == record)
-                .findFirst()
-                .orElseThrow();
     }
 
     private static <T> void checkCodec(
@@ -115,7 +100,10 @@ class DeclarationsTest {
             throws ReflectiveOperationException {
         DeclarationValues values = new DeclarationValues(
                 objects, declaration, declaration.versions().highest(), random.nextLong(), Set.of(Extra.values()));
-        for (Declared type : declaration.types()) {
+        // A record that occurs only in retired fields has no builder.
+        JavaType active =
+                declaration.body().map(type -> type instanceof Struct struct ? struct.withRetired(List.of()) : type);
+        for (JavaType type : active.walk().distinct().toList()) {
             if (type instanceof Struct struct && struct.name().location() != Location.LIBRARY) {
                 CompanionChecks checks = new CompanionChecks(objects, struct, values.next(struct));
                 checks.checkBuilder(random);

@@ -2,6 +2,7 @@ package dev.wirecord.properties;
 
 import dev.wirecord.schema.Versions;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A record component in a generated {@link Declaration}, with the attributes of its {@code @KafkaField}.
@@ -29,6 +30,82 @@ record Field(
         NULL
     }
 
+    /** A mutable copy of a field. */
+    static final class Copy {
+        String component;
+        String schemaName;
+        JavaType type;
+        Versions versions;
+        int tag;
+        Versions tagged;
+        Versions nullable;
+        Optional<Object> defaultValue;
+        Optional<Object> absent;
+        boolean ignorable;
+        boolean mapKey;
+
+        private Copy(Field field) {
+            component = field.component;
+            schemaName = field.schemaName;
+            type = field.type;
+            versions = field.versions;
+            tag = field.tag;
+            tagged = field.tagged;
+            nullable = field.nullable;
+            defaultValue = field.defaultValue;
+            absent = field.absent;
+            ignorable = field.ignorable;
+            mapKey = field.mapKey;
+        }
+
+        private Field toField() {
+            return new Field(
+                    component,
+                    schemaName,
+                    type,
+                    versions,
+                    tag,
+                    tagged,
+                    nullable,
+                    defaultValue,
+                    absent,
+                    ignorable,
+                    mapKey);
+        }
+    }
+
+    /** Returns a field without {@code @KafkaField}. */
+    static Field of(String component, JavaType type) {
+        return new Field(
+                component,
+                "",
+                type,
+                Versions.ALL,
+                -1,
+                Versions.NONE,
+                Versions.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false);
+    }
+
+    Field with(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
+        return copy.toField();
+    }
+
+    /** Returns the {@code name} attribute, or else the name of the component. */
+    String name() {
+        return schemaName.isEmpty() ? component : schemaName;
+    }
+
+    /** Returns whether {@code @KafkaRetired} accepts the field. */
+    boolean isAlwaysTagged() {
+        return tag >= 0 && tagged.contains(versions);
+    }
+
     boolean isNullByDefault() {
         return defaultValue.equals(Optional.of(Default.NULL))
                 || type == Scalar.RECORDS
@@ -38,6 +115,11 @@ record Field(
     /** Returns the type that {@code absent} refers to. */
     JavaType presentType() {
         return TypeRules.isOptional(type) ? type.parts().get(0) : type;
+    }
+
+    /** Returns whether the component is an optional, or nullable in some version. */
+    boolean canBeAbsent() {
+        return TypeRules.isOptional(type) || !nullable.isNone();
     }
 
     boolean hasDefault() {

@@ -5,7 +5,7 @@ import dev.wirecord.properties.JavaType.Container;
 import dev.wirecord.properties.JavaType.Declared;
 import dev.wirecord.properties.JavaType.MapType;
 import dev.wirecord.properties.JavaType.Open;
-import dev.wirecord.properties.JavaType.Wrapper;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.OpenEnum;
 import java.nio.ByteBuffer;
@@ -33,8 +33,8 @@ final class FieldSource {
             if (type instanceof Scalar scalar && !scalar.attribute().isEmpty()) {
                 attributes.add(scalar.attribute());
             }
-            if (type instanceof Wrapper wrapper) {
-                add(wrapper.isAdapter(), "adapter", wrapper.name().canonicalName() + ".class");
+            if (type instanceof Declared declared) {
+                add(TypeRules.isAdapter(declared), "adapter", declared.name().canonicalName() + ".class");
             }
         });
     }
@@ -44,6 +44,9 @@ final class FieldSource {
     }
 
     static String type(JavaType type) {
+        if (type instanceof TimeAdapter) {
+            return type(Scalar.INSTANT);
+        }
         if (type instanceof Declared declared) {
             return declared.name().canonicalName();
         }

@@ -7,10 +7,12 @@ import dev.wirecord.properties.JavaType.EnumType;
 import dev.wirecord.properties.JavaType.MapType;
 import dev.wirecord.properties.JavaType.Open;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Wrapper;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.Array;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,13 +45,16 @@ record JavaObjects(ClassLoader loader) {
         if (type instanceof Container container) {
             return container(container, List.of());
         }
-        return type instanceof MapType ? Map.of() : ((Scalar) type.unwrapped()).defaultValue;
+        return type instanceof MapType ? Map.of() : fromLeaf(type, ((Scalar) type.unwrapped()).defaultValue);
     }
 
     /** Converts a scalar value or the name of a constant to {@code type}, which may be a wrapper around it. */
     Object fromLeaf(JavaType type, Object leaf) {
         if (type instanceof Wrapper wrapper) {
             return wrap(wrapper, fromLeaf(wrapper.inner(), leaf));
+        }
+        if (type instanceof TimeAdapter adapter) {
+            return Instant.ofEpochMilli((long) leaf + adapter.epochMillis());
         }
         if (type instanceof Open open) {
             return open(constant(open.known(), (String) leaf));
@@ -101,6 +106,9 @@ record JavaObjects(ClassLoader loader) {
     }
 
     private Class<?> rawClass(JavaType element) {
+        if (element instanceof TimeAdapter) {
+            return Instant.class;
+        }
         if (element instanceof Declared declared) {
             return declared.name().load(loader);
         }

@@ -1,6 +1,8 @@
 package dev.wirecord.properties;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The type of a record component in a generated {@link Declaration}. The tree is immutable. */
@@ -12,14 +14,26 @@ sealed interface JavaType
         return List.of();
     }
 
+    /** Returns a copy with other {@link #parts}. */
+    default JavaType withParts(List<JavaType> parts) {
+        return this;
+    }
+
+    /** Applies {@code change} to all types within this one, innermost first, and then to the result. */
+    default JavaType map(UnaryOperator<JavaType> change) {
+        return change.apply(
+                withParts(parts().stream().map(part -> part.map(change)).toList()));
+    }
+
     /** Returns this type and all types within it. */
     default Stream<JavaType> walk() {
         return Stream.concat(Stream.of(this), parts().stream().flatMap(JavaType::walk));
     }
 
-    /** Returns the type inside any wrappers, boxes and open enums, or else this one. */
+    /** Returns the type inside any wrappers, adapters, boxes and open enums, or else this one. */
     default JavaType unwrapped() {
-        boolean isView = this instanceof Wrapper || this instanceof Boxed || this instanceof Open;
+        boolean isView =
+                this instanceof Wrapper || this instanceof TimeAdapter || this instanceof Boxed || this instanceof Open;
         return isView ? parts().get(0).unwrapped() : this;
     }
 
@@ -45,6 +59,11 @@ sealed interface JavaType
         @Override
         public List<JavaType> parts() {
             return List.of(known);
+        }
+
+        @Override
+        public JavaType withParts(List<JavaType> parts) {
+            return new Open((EnumType) parts.get(0));
         }
 
         @Override
@@ -74,18 +93,64 @@ sealed interface JavaType
         }
 
         @Override
+        public JavaType withParts(List<JavaType> parts) {
+            return new Wrapper(name, component, parts.get(0), isAdapter);
+        }
+
+        @Override
         public boolean hasDefault() {
             return inner.hasDefault();
         }
     }
 
-    /** A record; if it keeps unknown tags, its last component is {@link #UNKNOWN_TAGS}. */
-    record Struct(ClassName name, List<Field> fields, boolean keepsUnknownTags) implements Declared {
+    /** An {@code Instant} whose adapter, the class {@code name}, counts milliseconds from {@code epochMillis}. */
+    record TimeAdapter(ClassName name, long epochMillis) implements Declared {
+        @Override
+        public List<JavaType> parts() {
+            return List.of(Scalar.LONG);
+        }
+
+        @Override
+        public boolean hasDefault() {
+            return true;
+        }
+    }
+
+    /**
+     * A record; if it keeps unknown tags, its last component is {@link #UNKNOWN_TAGS}.
+     *
+     * @param retired the components of its {@code @KafkaRetired} record
+     */
+    record Struct(ClassName name, List<Field> fields, List<Field> retired, boolean keepsUnknownTags)
+            implements Declared {
         static final String UNKNOWN_TAGS = "unknownTags";
+
+        /** Returns the fields, followed by the retired ones. */
+        List<Field> allFields() {
+            return Stream.concat(fields.stream(), retired.stream()).toList();
+        }
+
+        Struct withFields(List<Field> changed) {
+            return new Struct(name, changed, retired, keepsUnknownTags);
+        }
+
+        Struct withRetired(List<Field> changed) {
+            return new Struct(name, fields, changed, keepsUnknownTags);
+        }
 
         @Override
         public List<JavaType> parts() {
-            return fields.stream().map(Field::type).toList();
+            return allFields().stream().map(Field::type).toList();
+        }
+
+        @Override
+        public JavaType withParts(List<JavaType> parts) {
+            List<Field> all = allFields();
+            List<Field> changed = IntStream.range(0, all.size())
+                    .mapToObj(i -> all.get(i).with(copy -> copy.type = parts.get(i)))
+                    .toList();
+            return withFields(changed.subList(0, fields.size()))
+                    .withRetired(changed.subList(fields.size(), all.size()));
         }
 
         @Override
@@ -95,10 +160,20 @@ sealed interface JavaType
     }
 
     /** A sealed interface. The code of a case is its index. */
-    record Union(ClassName name, List<Struct> cases) implements Declared {
+    record Union(ClassName name, List<Struct> cases, boolean hasFallback) implements Declared {
+        /** Returns the name of the {@code @KafkaUnknown} record. */
+        ClassName fallbackName() {
+            return name.nested(name.simpleName() + "Unknown");
+        }
+
         @Override
         public List<JavaType> parts() {
             return List.copyOf(cases);
+        }
+
+        @Override
+        public JavaType withParts(List<JavaType> parts) {
+            return new Union(name, parts.stream().map(Struct.class::cast).toList(), hasFallback);
         }
 
         @Override
@@ -128,15 +203,30 @@ sealed interface JavaType
         }
 
         @Override
+        public JavaType withParts(List<JavaType> parts) {
+            return new Container(kind, parts.get(0));
+        }
+
+        @Override
         public boolean hasDefault() {
             return true;
         }
     }
 
     record MapType(JavaType key, JavaType value) implements JavaType {
+        /** Returns the fields of the struct that encodes an entry. */
+        List<Field> entryFields() {
+            return List.of(Field.of("key", key), Field.of("value", value));
+        }
+
         @Override
         public List<JavaType> parts() {
             return List.of(key, value);
+        }
+
+        @Override
+        public JavaType withParts(List<JavaType> parts) {
+            return new MapType(parts.get(0), parts.get(1));
         }
 
         @Override

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 
 /** Names the types of one declaration, and spreads them over its message, its packages and a library. */
-final class RandomClassNames {
+final class RandomClassNames implements Names {
 
     private final Random random;
     private final AwkwardNames names;
@@ -31,21 +31,27 @@ final class RandomClassNames {
         message = topLevel(Location.MESSAGE_PACKAGE, names.newType(taken) + messageSuffix);
     }
 
-    ClassName message() {
+    @Override
+    public ClassName message() {
         return message;
     }
 
-    /** Returns a new name that a type in the location {@code from} can refer to. */
-    ClassName next(Location from) {
+    @Override
+    public ClassName next(Location from) {
         Location location = Scalar.pick(random, List.of(from, from, from, Location.OTHER_PACKAGE, Location.LIBRARY));
         location = location.compareTo(from) < 0 ? from : location;
         return location == Location.MESSAGE_PACKAGE ? near(message) : topLevel(location, names.newType(taken));
     }
 
-    /** Returns a new name within {@code other} or in its package. */
-    ClassName near(ClassName other) {
+    @Override
+    public ClassName near(ClassName other) {
         String name = names.newType(taken);
         return random.nextBoolean() ? other.nested(name) : topLevel(other.location(), name);
+    }
+
+    @Override
+    public String newMember(Set<String> members) {
+        return names.newMember(members);
     }
 
     private ClassName topLevel(Location location, String name) {

@@ -2,6 +2,7 @@ package dev.wirecord.properties;
 
 import dev.wirecord.properties.ClassName.Location;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.RandomTypes.Size;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Random;
@@ -21,14 +22,22 @@ final class RandomDeclarations {
     }
 
     private static Declaration generate(Random random, AwkwardNames names, int index) {
+        boolean isRequest = random.nextInt(3) == 0;
+        return generate(
+                random,
+                new RandomClassNames(random, names, index == 0, isRequest ? "Request" : ""),
+                isRequest ? 1000 + index : -1,
+                Size.LARGE);
+    }
+
+    /** Returns a request with the given API key, or a message of type {@code DATA} if the key is -1. */
+    static Declaration generate(Random random, Names names, int apiKey, Size size) {
         int lowest = random.nextInt(4) == 0 ? 1 : 0;
         Versions versions = Versions.range(lowest, lowest + random.nextInt(4));
         Versions flexible =
                 random.nextInt(4) == 0 ? Versions.NONE : Versions.from(random.nextInt(versions.highest() + 1));
-        boolean isRequest = random.nextInt(3) == 0;
-        RandomClassNames classNames = new RandomClassNames(random, names, index == 0, isRequest ? "Request" : "");
-        Struct body = new RandomTypes(random, names, classNames, flexible)
-                .struct(classNames.message(), new RandomTypes.Site(Location.MESSAGE_PACKAGE, versions, 0));
-        return new Declaration(body, isRequest ? 1000 + index : -1, versions, flexible);
+        Struct body = new RandomTypes(random, names, flexible, size)
+                .struct(names.message(), new RandomTypes.Site(Location.MESSAGE_PACKAGE, versions, 0));
+        return new Declaration(body, apiKey, versions, flexible);
     }
 }

@@ -1,7 +1,6 @@
 package dev.wirecord.properties;
 
 import dev.wirecord.properties.JavaType.EnumType;
-import dev.wirecord.properties.Scalar.Wire;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +15,7 @@ import java.util.function.Function;
 final class RandomFields {
 
     private final Random random;
-    private final AwkwardNames names;
+    private final Names names;
     private final RandomTypes.Site site;
     private final Versions flexible;
     private final List<Field> fields = new ArrayList<>();
@@ -24,7 +23,7 @@ final class RandomFields {
     private final Set<String> schemaNames = new HashSet<>();
     private int nextTag;
 
-    RandomFields(Random random, AwkwardNames names, RandomTypes.Site site, Versions flexible) {
+    RandomFields(Random random, Names names, RandomTypes.Site site, Versions flexible) {
         this.random = random;
         this.names = names;
         this.site = site;
@@ -39,39 +38,43 @@ final class RandomFields {
     Field add(Function<Versions, JavaType> types) {
         boolean wantsTag = !flexible.isNone() && oneIn(4);
         Versions versions = versions(wantsTag);
-        JavaType type = types.apply(versions.intersect(site.versions()));
-        Versions nullable = nullable(type, versions, wantsTag);
-        Optional<Object> defaultValue = defaultValue(type, nullable.contains(versions));
-        Field field = new Field(
-                "",
-                "",
-                type,
-                versions,
-                -1,
-                Versions.NONE,
-                nullable,
-                defaultValue,
-                absent(type, nullable),
-                false,
-                false);
+        Field field = unnamed(types.apply(versions.intersect(site.versions())), versions, wantsTag);
         if (!field.hasDefault() && (wantsTag || !versions.equals(Versions.ALL))) {
             return add(types);
         }
-        boolean isTagged = wantsTag && type != Scalar.RECORDS;
-        String component = names.newMember(components);
-        fields.add(new Field(
-                component,
-                schemaName(component),
-                type,
-                versions,
-                isTagged ? nextTag++ : -1,
-                isTagged ? laterPart(versions).intersect(flexible) : Versions.NONE,
-                nullable,
-                defaultValue,
-                field.absent(),
-                oneIn(3),
-                site.depth() > 0 && !isTagged && TypeRules.isMapKey(type) && oneIn(2)));
-        return fields.get(fields.size() - 1);
+        boolean isTagged = wantsTag && field.type() != Scalar.RECORDS;
+        return addNamed(field.with(copy -> {
+            if (isTagged) {
+                copy.tag = nextTag++;
+                copy.tagged = laterPart(versions).intersect(flexible);
+            }
+            copy.ignorable = oneIn(3);
+            copy.mapKey = site.depth() > 0 && !isTagged && TypeRules.isMapKey(copy.type) && oneIn(2);
+        }));
+    }
+
+    /** Adds a field that is in all versions and has no attributes of its own. */
+    void addPlain(JavaType type) {
+        addNamed(Field.of("", type));
+    }
+
+    /** Returns a field without a name or a tag, but with a random nullability, default and absent value. */
+    Field unnamed(JavaType type, Versions versions, boolean isTagged) {
+        return Field.of("", type).with(copy -> {
+            copy.versions = versions;
+            copy.nullable = nullable(type, versions, isTagged);
+            copy.defaultValue = defaultValue(type, copy.nullable.contains(versions));
+            copy.absent = absent(type, copy.nullable);
+        });
+    }
+
+    private Field addNamed(Field unnamed) {
+        Field field = unnamed.with(copy -> {
+            copy.component = names.newMember(components);
+            copy.schemaName = schemaName(copy.component);
+        });
+        fields.add(field);
+        return field;
     }
 
     private Versions versions(boolean isOpen) {
@@ -116,9 +119,7 @@ final class RandomFields {
         if (type.unwrapped() instanceof EnumType enumType && oneIn(2)) {
             return Optional.of(Scalar.pick(random, enumType.constants()));
         }
-        return type.unwrapped() instanceof Scalar scalar
-                        && (scalar.wire == Wire.FIXED || scalar.wire == Wire.STRING)
-                        && oneIn(2)
+        return type.unwrapped() instanceof Scalar scalar && TypeRules.hasLiterals(scalar) && oneIn(2)
                 ? Optional.of(scalar.next(random))
                 : Optional.empty();
     }

@@ -11,6 +11,7 @@ import dev.wirecord.properties.JavaType.EnumType;
 import dev.wirecord.properties.JavaType.MapType;
 import dev.wirecord.properties.JavaType.Open;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
 import dev.wirecord.schema.Versions;
@@ -37,24 +38,28 @@ final class RandomTypes {
         }
     }
 
-    private static final int MAX_DEPTH = 4;
+    /** The limits of a message: the number of its fields, and the depth beyond which types have no parts. */
+    record Size(int maxFields, int maxDepth) {
+        static final Size SMALL = new Size(3, 2);
+        static final Size LARGE = new Size(8, 4);
+    }
 
     private final Random random;
-    private final AwkwardNames names;
-    private final RandomClassNames classNames;
+    private final Names names;
     private final Versions flexible;
+    private final Size size;
     private final List<Declared> reusable = new ArrayList<>();
 
-    RandomTypes(Random random, AwkwardNames names, RandomClassNames classNames, Versions flexible) {
+    RandomTypes(Random random, Names names, Versions flexible, Size size) {
         this.random = random;
         this.names = names;
-        this.classNames = classNames;
         this.flexible = flexible;
+        this.size = size;
     }
 
     Struct struct(ClassName name, Site site) {
         RandomFields fields = new RandomFields(random, names, site, flexible);
-        int count = site.depth() == 0 ? 1 + random.nextInt(8) : random.nextInt(4);
+        int count = site.depth() == 0 ? 1 + random.nextInt(size.maxFields()) : random.nextInt(4);
         for (int i = 0; i < count; i++) {
             Field field = fields.add(
                     versions -> next(new Site(name.location(), versions, site.depth() + 1), TypeRules::isComponent));
@@ -63,23 +68,31 @@ final class RandomTypes {
                 field.type().walk().filter(Declared.class::isInstance).forEach(each -> reusable.add((Declared) each));
             }
         }
-        return new Struct(name, fields.all(), random.nextInt(6) == 0);
+        List<Field> retired = fields.all().stream()
+                .filter(field -> field.isAlwaysTagged() && random.nextInt(4) == 0)
+                .toList();
+        List<Field> active =
+                fields.all().stream().filter(field -> !retired.contains(field)).toList();
+        return new Struct(name, active, retired, random.nextInt(4) == 0);
     }
 
-    private JavaType next(Site site, Predicate<JavaType> isAllowed) {
+    JavaType next(Site site, Predicate<JavaType> isAllowed) {
         return Stream.generate(() -> any(site)).filter(isAllowed).findFirst().orElseThrow();
     }
 
     private JavaType any(Site site) {
-        return switch (random.nextInt(site.depth() > MAX_DEPTH ? 10 : 24)) {
-            case 0, 1 -> enumType(classNames.next(site.location()));
+        return switch (random.nextInt(site.depth() > size.maxDepth() ? 10 : 25)) {
+            case 0, 1 -> enumType(names.next(site.location()));
             case 2, 3 -> reused(site);
-            case 4 -> random.nextBoolean() ? new Open(enumType(classNames.next(site.location()))) : boxed();
-            case 10, 11, 12, 13 -> struct(classNames.next(site.location()), site);
-            case 14, 15 -> wrapper(classNames.next(site.location()), site);
-            case 16 -> flexible.contains(site.versions()) ? union(classNames.next(site.location()), site) : scalar();
+            case 4 -> random.nextBoolean() ? new Open(enumType(names.next(site.location()))) : boxed();
+            case 5 -> random.nextInt(3) == 0 ? timeAdapter(names.next(site.location())) : scalar();
+            case 10, 11, 12, 13 -> struct(names.next(site.location()), site);
+            case 14, 15 -> wrapper(names.next(site.location()), site);
+            case 16 -> flexible.contains(site.versions()) ? union(names.next(site.location()), site) : scalar();
             case 17, 18 -> new MapType(next(site.deeper(), TypeRules::isKey), any(site.deeper()));
             case 19, 20, 21, 22, 23 -> container(pick(random, List.of(Kind.values())), site);
+            case 24 ->
+                new Container(pick(random, List.of(Kind.LIST, Kind.SET)), pair(names.next(site.location()), site));
             default -> scalar();
         };
     }
@@ -122,6 +135,18 @@ final class RandomTypes {
                 name, constants, codes, pick(random, List.of("byte", "short", "int")), random.nextBoolean());
     }
 
+    TimeAdapter timeAdapter(ClassName name) {
+        return new TimeAdapter(name, random.nextLong(1, 1L << 41));
+    }
+
+    /** Returns a record with the layout of a map entry. */
+    private Struct pair(ClassName name, Site site) {
+        RandomFields fields = new RandomFields(random, names, site, flexible);
+        fields.addPlain(next(site.within(name), TypeRules::isKey));
+        fields.addPlain(next(site.within(name), type -> type != Scalar.RECORDS && TypeRules.isComponent(type)));
+        return new Struct(name, fields.all(), List.of(), false);
+    }
+
     private Wrapper wrapper(ClassName name, Site site) {
         JavaType inner = next(site.within(name), TypeRules::isWrappable);
         return new Wrapper(name, names.newMember(new HashSet<>()), inner, random.nextInt(3) == 0);
@@ -130,8 +155,9 @@ final class RandomTypes {
     private Union union(ClassName name, Site site) {
         return new Union(
                 name,
-                Stream.generate(() -> struct(classNames.near(name), site.within(name)))
+                Stream.generate(() -> struct(names.near(name), site.within(name)))
                         .limit(1 + random.nextInt(3))
-                        .toList());
+                        .toList(),
+                random.nextBoolean());
     }
 }

@@ -5,9 +5,11 @@ import dev.wirecord.properties.JavaType.Container.Kind;
 import dev.wirecord.properties.JavaType.EnumType;
 import dev.wirecord.properties.JavaType.MapType;
 import dev.wirecord.properties.JavaType.Struct;
+import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
 import dev.wirecord.properties.Scalar.Wire;
+import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +17,62 @@ import java.util.stream.Stream;
 final class TypeRules {
 
     private TypeRules() {}
+
+    /** Returns whether the type and all types within it are valid. An edit can make a generated type invalid. */
+    static boolean isValid(JavaType type) {
+        return type.walk().allMatch(TypeRules::hasValidParts);
+    }
+
+    private static boolean hasValidParts(JavaType type) {
+        if (type instanceof Struct struct) {
+            return struct.allFields().stream().allMatch(TypeRules::isValid);
+        }
+        if (type instanceof Container container) {
+            return isElement(container.kind(), container.element());
+        }
+        if (type instanceof Wrapper wrapper) {
+            return isWrappable(wrapper.inner());
+        }
+        return !(type instanceof MapType map) || isKey(map.key());
+    }
+
+    private static boolean isValid(Field field) {
+        boolean canBeOmitted = field.tag() >= 0 || !field.versions().equals(Versions.ALL);
+        return isComponent(field.type())
+                && hasValidNull(field)
+                && hasValidDefault(field)
+                && (!canBeOmitted || field.hasDefault())
+                && (!field.mapKey() || (field.tag() < 0 && isMapKey(field.type())));
+    }
+
+    private static boolean hasValidNull(Field field) {
+        JavaType type = field.type();
+        if (field.absent().isPresent() && !(field.canBeAbsent() && isFixedSize(field.presentType()))) {
+            return false;
+        }
+        if (field.nullable().isNone()) {
+            return type != Scalar.RECORDS;
+        }
+        boolean isAlwaysNullable = field.nullable().contains(field.versions());
+        return isNullableAsOptional(type)
+                ? isAlwaysNullable && field.defaultValue().stream().allMatch(Field.Default.NULL::equals)
+                : !isOptional(type) && !isFixedSize(type) && (isAlwaysNullable || field.tag() < 0);
+    }
+
+    private static boolean hasValidDefault(Field field) {
+        JavaType leaf = field.type().unwrapped();
+        return field.defaultValue().stream()
+                .allMatch(value -> value == Field.Default.NULL
+                        ? field.nullable().contains(field.versions())
+                        : leaf instanceof EnumType enumType
+                                ? enumType.constants().contains(value)
+                                : hasLiterals(leaf));
+    }
+
+    /** Returns whether the type is a scalar whose values can be a {@code defaultValue}. */
+    static boolean hasLiterals(JavaType type) {
+        return type instanceof Scalar scalar && (scalar.wire == Wire.FIXED || scalar.wire == Wire.STRING);
+    }
 
     static boolean isComponent(JavaType type) {
         List<JavaType> arguments = arguments(type).toList();
@@ -24,7 +82,7 @@ final class TypeRules {
                 Stream.of(Scalar.UINT16, Scalar.UINT32, Scalar.INT8_ARRAY).anyMatch(arguments::contains);
         // One attribute cannot describe two type arguments.
         return withAttribute <= 1
-                && !arguments.containsAll(List.of(Scalar.INSTANT, Scalar.EXACT_INSTANT))
+                && !(arguments.contains(Scalar.INSTANT) && arguments.stream().anyMatch(TypeRules::isAdaptedInstant))
                 && !arguments.containsAll(List.of(Scalar.STRING, Scalar.LONG_TEXT))
                 && !(hasWireType && arguments.stream().anyMatch(MapType.class::isInstance))
                 && (type == Scalar.RECORDS || !arguments.contains(Scalar.RECORDS));
@@ -69,8 +127,11 @@ final class TypeRules {
     static boolean isNullableAsOptional(JavaType type) {
         JavaType leaf = type.unwrapped();
         boolean isTimeStruct = leaf instanceof Scalar scalar && scalar.wire == Wire.STRUCT && leaf != Scalar.DECIMAL;
-        boolean isPrimitive = type instanceof Scalar scalar && scalar.javaClass.isPrimitive();
-        return !isPrimitive && (isFixedSize(leaf) || leaf instanceof EnumType || isTimeStruct);
+        return !isPrimitive(type) && (isFixedSize(leaf) || leaf instanceof EnumType || isTimeStruct);
+    }
+
+    static boolean isPrimitive(JavaType type) {
+        return type instanceof Scalar scalar && scalar.javaClass.isPrimitive();
     }
 
     static boolean isOptional(JavaType type) {
@@ -82,6 +143,14 @@ final class TypeRules {
         return type instanceof JavaType.Declared
                 ? Stream.of(type)
                 : Stream.concat(Stream.of(type), type.parts().stream().flatMap(TypeRules::arguments));
+    }
+
+    static boolean isAdapter(JavaType type) {
+        return type instanceof TimeAdapter || (type instanceof Wrapper wrapper && wrapper.isAdapter());
+    }
+
+    private static boolean isAdaptedInstant(JavaType type) {
+        return type == Scalar.EXACT_INSTANT || type instanceof TimeAdapter;
     }
 
     private static boolean isStruct(JavaType type) {
@@ -97,7 +166,6 @@ final class TypeRules {
     }
 
     private static boolean needsAttribute(JavaType type) {
-        return (type instanceof Scalar scalar && !scalar.attribute().isEmpty())
-                || (type instanceof Wrapper wrapper && wrapper.isAdapter());
+        return (type instanceof Scalar scalar && !scalar.attribute().isEmpty()) || isAdapter(type);
     }
 }
