@@ -5,6 +5,7 @@ import com.google.testing.compile.Compiler;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.processor.ProviderProcessor;
 import dev.wirecord.processor.SchemasProcessor;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -32,6 +33,16 @@ final class Compilations {
     static Compilation compile(Path jar, List<JavaFileObject> sources, String... options) {
         return compile(
                 Stream.concat(CLASS_PATH.stream(), Stream.of(jar.toFile())).toList(), sources, options);
+    }
+
+    /** Runs only the processor that checks the wire lock, which is much faster than generating and compiling codecs. */
+    static Compilation checkLock(List<JavaFileObject> sources, String... options) {
+        return Compiler.javac()
+                .withProcessors(new ProviderProcessor())
+                .withClasspath(CLASS_PATH)
+                .withOptions(Stream.concat(Stream.of("-proc:only"), Stream.of(options))
+                        .toArray())
+                .compile(sources);
     }
 
     /** Compiles without the processor. */

@@ -76,6 +76,7 @@ class DeclarationsTest {
             }
         }
         roundTrip.check();
+        new VersionChoiceChecks<>(codec, declaration, objects).check(random);
     }
 
     /** Checks one value, which {@code values} returns with the given extras. */

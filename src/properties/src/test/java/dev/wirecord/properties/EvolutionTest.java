@@ -1,0 +1,119 @@
+package dev.wirecord.properties;
+
+import dev.wirecord.properties.EvolutionCounts.Outcome;
+import dev.wirecord.properties.LockedBuild.Result;
+import dev.wirecord.properties.RandomEdits.Step;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Every edit that the wire lock accepts is safe to deploy: a value arrives with its meaning or fails with a documented
+ * error, and with a version range an unchanged value keeps its bytes.
+ */
+class EvolutionTest {
+
+    private static final int MAX_EDITS = 3;
+
+    /** Edits whose safety depends on an earlier generation. Random chains would rarely have them. */
+    private static final List<List<Edit>> CHAINS = List.of(
+            List.of(Edit.RETIRE_TAG, Edit.REUSE_RETIRED_TAG),
+            List.of(Edit.RETIRE_TAG, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.RETIRE_TAG, Edit.REPLACE_FIELD_IN_RETIRED_TAG, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.RETIRE_TAG, Edit.ADD_VERSIONED_LAYOUT_TO_RETIRED_TAG, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.ADD_TAGGED_FIELDS, Edit.ADD_TAG_TO_LATEST_VERSION),
+            List.of(Edit.ADD_TAGGED_FIELDS, Edit.ADD_TAG_WITH_VERSIONED_LAYOUT),
+            List.of(Edit.REMOVE_TAGGED_FIELDS, Edit.ADD_TAG_WITH_VERSIONED_LAYOUT),
+            List.of(Edit.ADD_TAGGED_FIELDS, Edit.ADD_RECORD_TAG, Edit.ADD_TAG_WITH_VERSIONED_LAYOUT),
+            List.of(Edit.ADD_SEALED_FALLBACK, Edit.ADD_CASE),
+            List.of(Edit.REMOVE_SEALED_FALLBACK, Edit.ADD_CASE_WITHOUT_FALLBACK),
+            List.of(Edit.ADD_ENUM_FALLBACK, Edit.ADD_CONSTANT),
+            List.of(Edit.REMOVE_ENUM_FALLBACK, Edit.ADD_CONSTANT_WITHOUT_FALLBACK),
+            List.of(Edit.ENUM_TO_PLAIN, Edit.PLAIN_TO_ENUM),
+            List.of(Edit.TIME_TO_LONG, Edit.LONG_TO_TIME),
+            List.of(Edit.ABSENT_TO_DEFAULT, Edit.DEFAULT_TO_ABSENT));
+
+    @TempDir
+    private Path folder;
+
+    private final EvolutionCounts counts = new EvolutionCounts();
+
+    @Test
+    void acceptedEditsAreSafeToDeploy() {
+        Cases.check(1, this::check);
+        System.out.println("EvolutionTest: " + counts);
+        counts.assertCoverage();
+    }
+
+    private void check(Case each) throws IOException, ReflectiveOperationException {
+        List<Releases> messages = new ArrayList<>();
+        for (List<Edit> edits : plans()) {
+            RandomEdits random = new RandomEdits(each.random(), "p" + messages.size());
+            messages.add(new Releases(random, edits, 1 + each.random().nextInt(MAX_EDITS)));
+        }
+        try (LockedBuild build = new LockedBuild(folder)) {
+            release(messages, build, each);
+            for (int round = 1; round <= MAX_EDITS; round++) {
+                List<Step> steps = messages.stream().map(Releases::nextStep).toList();
+                List<Result> results =
+                        build.compile(steps.stream().map(Step::declaration).toList());
+                for (int i = 0; i < messages.size(); i++) {
+                    checkEdit(messages.get(i), steps.get(i), results.get(i), each);
+                }
+                int done = round;
+                messages.removeIf(releases -> releases.editCount() == done);
+            }
+        }
+    }
+
+    /** Returns the first edits of each message: the chains, and every edit that starts none. */
+    private static List<List<Edit>> plans() {
+        Stream<Edit> others =
+                Stream.of(Edit.values()).filter(edit -> CHAINS.stream().noneMatch(chain -> chain.get(0) == edit));
+        return Stream.concat(CHAINS.stream(), others.map(List::of)).toList();
+    }
+
+    private static void release(List<Releases> messages, LockedBuild build, Case each)
+            throws IOException, ReflectiveOperationException {
+        List<Result> results =
+                build.compile(messages.stream().map(Releases::first).toList());
+        for (int i = 0; i < messages.size(); i++) {
+            Releases releases = messages.get(i);
+            each.input("the source", new DeclarationSource(releases.first()).toString());
+            if (!results.get(i).errors().isEmpty()) {
+                throw new AssertionError(
+                        "the first release does not compile: " + results.get(i).errors());
+            }
+            releases.accept("the first release", releases.first(), results.get(i));
+        }
+    }
+
+    private void checkEdit(Releases releases, Step step, Result result, Case each) throws ReflectiveOperationException {
+        Outcome outcome = outcome(result);
+        counts.add(step.edits(), outcome);
+        if (result.errors().isEmpty()) {
+            releases.accept(step.edits().toString(), step.declaration(), result);
+            each.input("the sources", releases.toString());
+            new Deployment(releases, each.random(), counts).check();
+            Generation latest = releases.latest();
+            new VersionChoiceChecks<>(latest.codec(), latest.declaration(), latest.objects()).check(each.random());
+        } else if (step.mustBeAccepted()) {
+            each.input(
+                    "the sources", releases + "// " + step.edits() + "\n" + new DeclarationSource(step.declaration()));
+            throw new AssertionError("a compatible edit was rejected: " + result.errors());
+        } else {
+            releases.reject();
+        }
+    }
+
+    private static Outcome outcome(Result result) {
+        if (result.errors().isEmpty()) {
+            return result.notes().isEmpty() ? Outcome.ACCEPTED : Outcome.ACCEPTED_WITH_NOTE;
+        }
+        return result.errors().stream().allMatch(LockedBuild::isFromLock) ? Outcome.REJECTED_BY_LOCK : Outcome.INVALID;
+    }
+}

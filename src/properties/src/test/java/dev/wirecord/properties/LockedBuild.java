@@ -1,0 +1,128 @@
+package dev.wirecord.properties;
+
+import com.google.testing.compile.Compilation;
+import com.google.testing.compile.JavaFileObjects;
+import dev.wirecord.properties.JavaType.Struct;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.tools.Diagnostic;
+import javax.tools.JavaFileObject;
+
+/**
+ * Compiles many messages per javac run, with one wire lock that lasts from build to build. Each message must have a
+ * package of its own and {@link NumberedNames}.
+ */
+final class LockedBuild implements AutoCloseable {
+
+    /** What the compiler reported for one message, and the loader of its classes unless there are errors. */
+    record Result(List<String> errors, List<String> notes, ClassLoader loader) {}
+
+    private final Path folder;
+    private final Path lock;
+    private final Map<String, String> blocks = new HashMap<>();
+    private final List<URLClassLoader> loaders = new ArrayList<>();
+    private String header = "";
+
+    LockedBuild(Path parent) throws IOException {
+        folder = Files.createTempDirectory(parent, "build");
+        lock = folder.resolve("wirecord.lock");
+    }
+
+    /** Returns a result for each declaration, in order. Only those without errors update the lock. */
+    List<Result> compile(List<Declaration> declarations) throws IOException {
+        Map<Declaration, List<String>> errors = new HashMap<>();
+        List<Declaration> remaining = new ArrayList<>(declarations);
+        // One error stops the lock from being written, so only messages without one may be in the last compilation.
+        removeFailed(Compilations.checkLock(prepare(remaining), options()), remaining, errors);
+        Compilation compilation;
+        do {
+            compilation = Compilations.compile(prepare(remaining), options());
+        } while (removeFailed(compilation, remaining, errors));
+        Path jar = CompiledDeclarations.jar(compilation, folder.resolve(loaders.size() + ".jar"));
+        readLock();
+        URLClassLoader loader =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader());
+        loaders.add(loader);
+        List<Result> results = new ArrayList<>();
+        for (Declaration declaration : declarations) {
+            results.add(new Result(errors.get(declaration), texts(compilation, declaration, true), loader));
+        }
+        return results;
+    }
+
+    /** Moves the declarations with errors from {@code remaining} to {@code errors}, and returns whether there were any. */
+    private static boolean removeFailed(
+            Compilation compilation, List<Declaration> remaining, Map<Declaration, List<String>> errors) {
+        remaining.forEach(declaration -> errors.put(declaration, texts(compilation, declaration, false)));
+        return remaining.removeIf(declaration -> !errors.get(declaration).isEmpty());
+    }
+
+    private String[] options() {
+        return new String[] {
+            CompiledDeclarations.PROVIDER_OPTION, "-Awirecord.lock=" + lock, "-Xmaxerrs", "10000", "-Xmaxwarns", "10000"
+        };
+    }
+
+    /** Writes the lock as the last successful build left it for the declarations, and returns their sources. */
+    private List<JavaFileObject> prepare(List<Declaration> declarations) throws IOException {
+        // A block without its record would be an error.
+        StringBuilder text = new StringBuilder(header);
+        List<JavaFileObject> sources = new ArrayList<>();
+        for (Declaration declaration : declarations) {
+            text.append(blocks.getOrDefault(declaration.body().name().canonicalName(), ""));
+            ClassName message = declaration.body().name();
+            String source = new DeclarationSource(declaration).files().get(message) + emptyBuilders(declaration);
+            sources.add(JavaFileObjects.forSourceString(message.canonicalName(), source));
+        }
+        Files.writeString(lock, text);
+        return sources;
+    }
+
+    /** Returns classes that stop the processor from generating builders, which would slow the build down. */
+    private static String emptyBuilders(Declaration declaration) {
+        return declaration.types().stream()
+                .filter(Struct.class::isInstance)
+                .map(type -> "class " + String.join("_", type.name().simpleNames()) + "Builder {}\n")
+                .collect(Collectors.joining());
+    }
+
+    private void readLock() throws IOException {
+        String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: data, )", -1);
+        header = parts[0];
+        for (int i = 1; i < parts.length; i++) {
+            blocks.put(parts[i].substring(0, parts[i].indexOf(':')), parts[i]);
+        }
+    }
+
+    /** Returns the notes of the lock, or else the errors and warnings, for the source file of a declaration. */
+    private static List<String> texts(Compilation compilation, Declaration declaration, boolean notes) {
+        String directory = declaration.body().name().packageName() + "/";
+        return compilation.diagnostics().stream()
+                .filter(each -> (each.getKind() == Diagnostic.Kind.NOTE) == notes)
+                .filter(each ->
+                        each.getSource() != null && ("/" + each.getSource().getName()).contains("/" + directory))
+                .map(each -> each.getMessage(Locale.ROOT))
+                .filter(text -> !notes || isFromLock(text))
+                .toList();
+    }
+
+    static boolean isFromLock(String diagnostic) {
+        return diagnostic.startsWith("[Lock");
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (URLClassLoader loader : loaders) {
+            loader.close();
+        }
+    }
+}
