@@ -39,7 +39,8 @@ final class NewFieldCheck {
         }
         for (int i = 0; i < now.size(); i++) {
             FieldDeclaration field = struct.fields().get(i);
-            if (now.get(i).versions().lowest() > message.highest() && isLive(field, struct)) {
+            if (now.get(i).versions().lowest() > message.highest()
+                    && !now.get(i).facts().retired()) {
                 if (field.ignorable()) {
                     checkSetElement(field, struct, scope);
                 }
@@ -48,11 +49,6 @@ final class NewFieldCheck {
                 }
             }
         }
-    }
-
-    // A field inside a retired one counts as live: the lock takes it over now, and the tag may be restored later.
-    private static boolean isLive(FieldDeclaration field, StructDeclaration struct) {
-        return !struct.retired().contains(field);
     }
 
     /** Accepts a tagged field, which readers that do not know its tag skip (KIP-482). */
@@ -65,12 +61,15 @@ final class NewFieldCheck {
                     field.component(),
                     message,
                     advice.add(pair.now(), scope.versions()));
-        } else if (isLive(field, struct)) {
-            checkSetElement(field, struct, scope);
+            return;
+        }
+        // A tag that is added as retired, or inside a retired one, is checked too: restoring it does not repeat this.
+        checkSetElement(field, struct, scope);
+        if (scope.keepsTags()) {
+            checkLayout(pair, scope);
+        }
+        if (!pair.now().facts().retired()) {
             checkNanDefault(field, pair.now());
-            if (scope.keepsTags()) {
-                checkLayout(pair, scope);
-            }
         }
     }
 

@@ -110,4 +110,14 @@ class TagLayoutTest extends OrderFixture {
         release(order("0", "", "@KafkaRetired record Retired(" + rate + ") {}"));
         release(order("0", rate, ""), "[LockTagRestored] rate", "[LockBytesChange] rate has NaN in its default");
     }
+
+    @Test
+    void aTagThatIsAddedAsRetiredIsCheckedBecauseItMayBeRestored() throws IOException {
+        release(order("0-1", "TaggedFields rest", TYPES));
+
+        assertRejected(
+                "[LockTagLayout]",
+                clean(),
+                order("0-1", "TaggedFields rest", TYPES + "@KafkaRetired record Retired(@(tag = 0) Money tip) {}"));
+    }
 }

@@ -46,6 +46,7 @@ enum Edit {
             NOT_REQUIRED,
             inRetiredTag(struct(site -> StructEdits.addTagWithVersionedLayout(site)
                     .filter(edited -> site.struct().keepsUnknownTags())))),
+    ADD_RETIRED_TAG_WITH_VERSIONED_LAYOUT(NOT_REQUIRED, struct(StructEdits::addRetiredTagWithVersionedLayout)),
     ADD_TAGGED_FIELDS(ALWAYS, struct(site -> StructEdits.setKeepsUnknownTags(site, true))),
     REMOVE_TAGGED_FIELDS(ALWAYS, struct(site -> StructEdits.setKeepsUnknownTags(site, false))),
 

@@ -65,6 +65,16 @@ final class StructEdits {
                 .map(type -> site.withField(asTag(site, Field.of("", type), flexible.lowest())));
     }
 
+    /** Adds a tag as retired, to a record whose released readers would keep it once it is restored. */
+    static Optional<Declaration> addRetiredTagWithVersionedLayout(StructSite site) {
+        Struct struct = site.struct();
+        Versions flexible = site.flexibleVersions();
+        return versionedRecord(site, flexible)
+                .filter(type -> struct.keepsUnknownTags() && struct.retired().isEmpty())
+                .map(type -> asTag(site, Field.of("", type), flexible.lowest()))
+                .map(field -> site.with(struct.withRetired(List.of(field))));
+    }
+
     /** Returns a record whose layout differs within {@code versions}, often without a change in size. */
     static Optional<Struct> versionedRecord(StructSite site, Versions versions) {
         if (versions.lowest() >= versions.highest()) {
