@@ -70,13 +70,14 @@ final class JavaFactsCheck {
         }
     }
 
-    /** Returns whether the two differ only in classes that no longer exist. */
+    /** Returns whether the two differ only in classes that no longer exist. A JDK class is never a new name. */
     private boolean looksRenamed(String locked, String now) {
         String[] before = locked.split("[ (,)]+", -1);
         String[] after = now.split("[ (,)]+", -1);
         return before.length == after.length
                 && IntStream.range(0, before.length)
-                        .allMatch(i -> before[i].equals(after[i]) || !classExists.test(before[i]));
+                        .allMatch(i -> before[i].equals(after[i])
+                                || !(classExists.test(before[i]) || after[i].startsWith("java.")));
     }
 
     private void checkContainer(FieldSite site, JavaFacts.Container locked, JavaFacts.Container now) {

@@ -144,4 +144,14 @@ class JavaFactsTest extends OrderFixture {
         release(with("short"), "[LockBytesChange] a is no longer a KafkaError");
         release(with("KafkaError"), "[LockBytesChange] a became a KafkaError");
     }
+
+    @Test
+    void anAdapterForAnotherTypeIsNotARename() throws IOException {
+        String days =
+                "record Days(long n) { static long toWire(Days d) { return d.n(); } static Days fromWire(long n) { return new Days(n); } }";
+        release(order("0", "@(adapter = Days.class) Days a", days));
+
+        assertRejected(
+                "[LockJavaType] The adapter of a", clean(), order("0", "@(adapter = Micros.class) Instant a", MICROS));
+    }
 }
