@@ -1,11 +1,13 @@
 package dev.wirecord.properties;
 
+import dev.wirecord.properties.JavaType.Struct;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the lock's notes have told the author of one message, in all of its generations. */
 final class CompilerNotes {
@@ -13,11 +15,17 @@ final class CompilerNotes {
     private final Map<String, Set<String>> formerNames = new HashMap<>();
     private final Set<String> withBytesChange = new HashSet<>();
 
-    /** Records the notes of the build that follows {@code previous}. */
-    void add(List<String> notes, Generation previous) {
+    /** Records the notes of the build of {@code current}, which follows {@code previous}. */
+    void add(List<String> notes, Generation previous, Declaration current) {
         for (String note : notes) {
             if (note.startsWith("[LockBytesChange]")) {
-                withBytesChange.addAll(NumberedNames.findIn(note));
+                Set<String> named = new HashSet<>(NumberedNames.findIn(note));
+                withBytesChange.addAll(named);
+                // A note names the component, which earlier generations may know only by the field's name.
+                current.types().stream()
+                        .flatMap(type -> type instanceof Struct struct ? struct.fields().stream() : Stream.empty())
+                        .filter(field -> named.contains(field.component()))
+                        .forEach(field -> withBytesChange.add(field.name()));
                 continue;
             }
             Set<String> added = new HashSet<>(NumberedNames.findIn(note));

@@ -71,11 +71,12 @@ class EvolutionTest {
         }
     }
 
-    /** Returns the first edits of each message: the chains, and every edit that starts none. */
+    /** Returns the first edits of each message: every edit that starts no chain, and each chain twice, because not every message exposes its fault. */
     private static List<List<Edit>> plans() {
         Stream<Edit> others =
                 Stream.of(Edit.values()).filter(edit -> CHAINS.stream().noneMatch(chain -> chain.get(0) == edit));
-        return Stream.concat(CHAINS.stream(), others.map(List::of)).toList();
+        return Stream.concat(Stream.concat(CHAINS.stream(), CHAINS.stream()), others.map(List::of))
+                .toList();
     }
 
     private static void release(List<Releases> messages, LockedBuild build, Case each)

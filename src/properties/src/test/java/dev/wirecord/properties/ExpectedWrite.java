@@ -3,10 +3,12 @@ package dev.wirecord.properties;
 import dev.wirecord.properties.Meaning.Choice;
 import dev.wirecord.properties.Meaning.Elements;
 import dev.wirecord.properties.Meaning.Fallback;
+import dev.wirecord.properties.Meaning.Leaf;
 import dev.wirecord.properties.Meaning.Member;
 import dev.wirecord.properties.Meaning.Members;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.Optional;
 
 /** Predicts what one version carries of a value, and whether the manual allows the write to fail. */
 final class ExpectedWrite {
@@ -59,6 +61,10 @@ final class ExpectedWrite {
         Field field = member.field();
         if (field.versions().contains(version)) {
             mayFail |= member.isForbiddenNull(version);
+            // An unknown error code reads as UNKNOWN_SERVER_ERROR, which may be the value that is reserved for absent.
+            mayFail |= member.value() instanceof Leaf leaf
+                    && leaf.type() == Scalar.ERROR
+                    && Leaves.reserved(field).map(Leaf::value).equals(Optional.of(Leaves.plain(leaf)));
             Member result = member.with(write(member.value()));
             boolean canBeOmitted =
                     field.tagged().contains(version) || !field.versions().equals(Versions.ALL);

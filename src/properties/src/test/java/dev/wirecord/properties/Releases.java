@@ -62,7 +62,7 @@ final class Releases {
         Set<String> names = new HashSet<>(NumberedNames.findIn(source));
         if (!generations.isEmpty()) {
             names.addAll(latest().declaredNames());
-            notes.add(result.notes(), latest());
+            notes.add(result.notes(), latest(), declaration);
         }
         log.append("// generation %d: %s, with the notes %s\n%s\n"
                 .formatted(generations.size(), origin, result.notes(), source));
