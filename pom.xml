@@ -464,6 +464,9 @@
             <!-- Most tests keep one core busy, or wait for a broker. -->
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <wirecord.root>${maven.multiModuleProjectDirectory}</wirecord.root>
+            </systemPropertyVariables>
             <properties>
               <!-- A separate thread, because an interrupt ends neither a deadlock nor a socket read. -->
               <configurationParameters>

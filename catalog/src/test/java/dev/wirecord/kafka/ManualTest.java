@@ -40,8 +40,8 @@ class ManualTest {
 
     private static final Path TESTS = Path.of("src", "test", "java", "dev", "wirecord", "kafka");
 
-    private static final Path HEARTBEAT =
-            Path.of("../src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
+    private static final Path HEARTBEAT = Path.of(
+            System.getProperty("wirecord.root"), "src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
 
     private final CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
     private final Frames frames = new Frames(registry);
@@ -180,7 +180,7 @@ class ManualTest {
                 + Files.readString(TESTS.resolve("ChangedPartsTest.java"))
                 + Files.readString(HEARTBEAT));
         List<String> programs = Pattern.compile("(?s)```java\n(.*?)```")
-                .matcher(Files.readString(Path.of("..", "src", "site", page)))
+                .matcher(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site", page)))
                 .results()
                 .map(program -> withoutSpaces(program.group(1)))
                 .toList();

@@ -120,7 +120,7 @@ class KafkaConnectionTest {
         int begin = source.indexOf('\n', source.indexOf("// tag::manual[]")) + 1;
         String example = source.substring(begin, source.indexOf("        // end::manual[]"))
                 .replaceAll("(?m)^ {8}", "");
-        String page = Files.readString(Path.of("..", "src", "site", "connection.md"));
+        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/connection.md"));
         assertTrue(page.contains("```java\n" + example + "```"), "the manual shows other code");
     }
 

@@ -20,7 +20,7 @@ final class Manual {
     /** Fails where the page does not show all examples of a test class. */
     static void requireExample(String page, Class<?> test) throws IOException {
         String source = Files.readString(Path.of("src/test/java", test.getName().replace('.', '/') + ".java"));
-        String shown = Files.readString(Path.of("..", "src", "site", page));
+        String shown = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site", page));
         List<String> examples = EXAMPLE.matcher(source)
                 .results()
                 .map(found -> found.group(1).stripIndent() + "\n")

@@ -148,7 +148,7 @@ class MockManualTest {
 
     @Test
     void theManualListsTheOfferedApis() throws IOException {
-        String page = Files.readString(Path.of("..", "src", "site", "mock.md"));
+        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/mock.md"));
         String table = page.substring(page.indexOf("## Implemented APIs"), page.indexOf("## What differs"));
         Set<String> listed = Pattern.compile("(?<=[|,] )[A-Z]\\w+ \\d+(-\\d+)?(?=,| \\|)")
                 .matcher(table)

@@ -84,7 +84,8 @@ class DamagedRecordingCommandsTest {
         assertEquals(text, Run.withInput(bytes, "explain"));
         assertEquals("ListGroups", json.json().get("api").textValue());
         assertTrue(Files.readString(folder.resolve("index.html")).contains(message));
-        assertTrue(Files.readString(Path.of("..", "src", "site", "captures.md")).contains(message));
+        assertTrue(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/captures.md"))
+                .contains(message));
         if (exitCode != 0) {
             assertTrue(Run.of("mock", "--port", "0", "--load", file)
                     .expect(exitCode)

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 /** The examples of the manual do what the manual says. */
 class ManualTest {
 
-    private static final Path README = Path.of("..", "README.md");
-    private static final Path PAGES = Path.of("..", "src", "site", "explorer.md");
+    private static final Path README = Path.of(System.getProperty("wirecord.root"), "README.md");
+    private static final Path PAGES = Path.of(System.getProperty("wirecord.root"), "src/site/explorer.md");
     private static final List<Path> MANUAL = Stream.of(
                     "command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
             .map(page -> PAGES.resolveSibling(page + ".md"))
             .toList();
-    private static final Path STORAGE = Path.of("..", "src", "site", "storage.md");
+    private static final Path STORAGE = Path.of(System.getProperty("wirecord.root"), "src/site/storage.md");
     private static final String PROMPT = "$ ";
     private static final String COMMAND = PROMPT + "wirecord ";
     private static final Pattern ENDLESS = Pattern.compile("\\$ wirecord (proxy|mock)\\b");

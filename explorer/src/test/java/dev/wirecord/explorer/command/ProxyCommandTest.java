@@ -71,11 +71,12 @@ class ProxyCommandTest {
 
     @Test
     void itPrintsWhatTheManualShows() throws IOException {
-        List<String> shown = Files.readAllLines(Path.of("..", "src", "site", "command-proxy.md")).stream()
-                .dropWhile(line -> !line.startsWith("$ wirecord proxy"))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("```"))
-                .toList();
+        List<String> shown =
+                Files.readAllLines(Path.of(System.getProperty("wirecord.root"), "src/site/command-proxy.md")).stream()
+                        .dropWhile(line -> !line.startsWith("$ wirecord proxy"))
+                        .skip(1)
+                        .takeWhile(line -> !line.startsWith("```"))
+                        .toList();
 
         assertTrue(Pattern.compile(START).matcher(shown.get(0)).find(), shown.get(0));
         assertTrue(shown.size() > 3);

@@ -31,7 +31,7 @@ class StoredFilesTest {
 
     private static final String NAME = "00000000000000000000.log";
 
-    private static final Path MANUAL = Path.of("..", "src", "site", "storage.md");
+    private static final Path MANUAL = Path.of(System.getProperty("wirecord.root"), "src/site/storage.md");
     private static final String COMMAND = "$ wirecord ";
 
     @TempDir

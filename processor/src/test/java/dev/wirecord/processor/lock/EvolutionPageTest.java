@@ -138,7 +138,8 @@ class EvolutionPageTest extends OrderFixture {
 
     /** Returns the code blocks under each second-level heading. */
     private static Map<String, List<MatchResult>> sections() throws IOException {
-        String page = Files.readString(Path.of("../src/site/evolution.md")).replace("\r", "");
+        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/evolution.md"))
+                .replace("\r", "");
         Map<String, List<MatchResult>> sections = new LinkedHashMap<>();
         for (String section : page.split("\n## ", -1)) {
             sections.put(

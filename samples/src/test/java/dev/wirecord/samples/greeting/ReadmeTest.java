@@ -23,14 +23,14 @@ class ReadmeTest {
 
     private static final String CHANGE = "src/test/java/dev/wirecord/samples/inventory/ChangedLinesTest.java";
 
-    private static final Path NEWCOMER = Path.of("..", "src", "it", "projects", "catalog");
+    private static final Path NEWCOMER = Path.of(System.getProperty("wirecord.root"), "src/it/projects/catalog");
 
     /** Worked out from the protocol guide: compact string "Ada", int32 3, no tagged fields. */
     private static final String OUTPUT = "044164610000000300\nGreetRequest[name=Ada, times=3]\n";
 
-    private static final Path README = Path.of("..", "README.md");
-    private static final Path MESSAGES = Path.of("..", "src", "site", "messages.md");
-    private static final Path CATALOG = Path.of("..", "src", "site", "kafka.md");
+    private static final Path README = Path.of(System.getProperty("wirecord.root"), "README.md");
+    private static final Path MESSAGES = Path.of(System.getProperty("wirecord.root"), "src/site/messages.md");
+    private static final Path CATALOG = Path.of(System.getProperty("wirecord.root"), "src/site/kafka.md");
     private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
 
     @Test

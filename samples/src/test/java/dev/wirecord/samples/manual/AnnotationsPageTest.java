@@ -37,7 +37,8 @@ class AnnotationsPageTest {
 
     static List<Class<?>> annotations() throws IOException, ClassNotFoundException {
         List<Class<?>> types = new ArrayList<>();
-        Path sources = Path.of("../annotations/src/main/java/dev/wirecord/annotation");
+        Path sources =
+                Path.of(System.getProperty("wirecord.root"), "annotations/src/main/java/dev/wirecord/annotation");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(sources, "*.java")) {
             for (Path file : files) {
                 String name = file.getFileName().toString().replace(".java", "");

@@ -14,7 +14,7 @@ record Page(String text) {
 
     static Page read(String name) {
         try {
-            return new Page(Files.readString(Path.of("../src/site", name)));
+            return new Page(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site", name)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

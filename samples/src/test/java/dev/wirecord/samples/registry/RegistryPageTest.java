@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the examples of registry.md and compares their code and output with the page. */
 class RegistryPageTest {
 
-    private static final Path PAGE = Path.of("../src/site/registry.md");
+    private static final Path PAGE = Path.of(System.getProperty("wirecord.root"), "src/site/registry.md");
 
     @Test
     void theExamplesPrintWhatThePageShows() throws IOException {

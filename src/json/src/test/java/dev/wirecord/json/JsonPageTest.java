@@ -61,7 +61,7 @@ class JsonPageTest {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\\R(.*?)```")
-                .matcher(Files.readString(Path.of("../site/json.md")))
+                .matcher(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/json.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

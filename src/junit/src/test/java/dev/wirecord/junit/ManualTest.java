@@ -40,7 +40,7 @@ class ManualTest {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)\n```")
-                .matcher(Files.readString(Path.of("../site/fault-sweep.md")))
+                .matcher(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/fault-sweep.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

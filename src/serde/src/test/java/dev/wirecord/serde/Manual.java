@@ -12,7 +12,8 @@ final class Manual {
     private Manual() {}
 
     static List<String> blocks(String language) throws IOException {
-        return find(Path.of("../site/serde.md"), "```" + language + "\n(.*?)\n```");
+        return find(
+                Path.of(System.getProperty("wirecord.root"), "src/site/serde.md"), "```" + language + "\n(.*?)\n```");
     }
 
     /** Returns the declarations of the record, oldest first. */

@@ -33,7 +33,10 @@ class ManualTest {
     void theStoredFormatShowsTheBytesOfTheFirstRecord(@TempDir Path directory) throws Exception {
         Class<?> type = Generation.compile(
                 directory.resolve("first"), "Order", Manual.records().get(0));
-        String shown = String.join("", Manual.find(Path.of("../site/serde.md"), "\\| `([0-9a-f ]+)` \\|\n"));
+        String shown = String.join(
+                "",
+                Manual.find(
+                        Path.of(System.getProperty("wirecord.root"), "src/site/serde.md"), "\\| `([0-9a-f ]+)` \\|\n"));
 
         Object order = WirecordDeserializer.of(type)
                 .deserialize("orders", HexFormat.of().parseHex(shown.replace(" ", "")));

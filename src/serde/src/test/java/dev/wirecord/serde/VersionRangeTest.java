@@ -131,8 +131,10 @@ class VersionRangeTest {
 
     @Test
     void aCodecOfAnEarlierReleaseTakesOnlyASingleVersion() throws IOException, ClassNotFoundException {
-        URL released =
-                Path.of("../api/released/types/classes").toRealPath().toUri().toURL();
+        URL released = Path.of(System.getProperty("wirecord.root"), "src/api/released/types/classes")
+                .toRealPath()
+                .toUri()
+                .toURL();
         try (URLClassLoader loader = new URLClassLoader(new URL[] {released})) {
             Class<?> invoice = loader.loadClass("org.example.billing.Invoice");
 

@@ -58,7 +58,7 @@ class TestingPageTest {
     }
 
     private static List<String> blocks(String language) throws IOException {
-        String page = Files.readString(Path.of("../site/testing.md"));
+        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/testing.md"));
         return Pattern.compile("(?s)```" + language + "\n(.*?)\n```")
                 .matcher(page)
                 .results()

@@ -9,7 +9,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The compilations that are measured succeed, so that the measurement does not rot. */
 class CompileCostTest {
 
-    private static final Path SCHEMAS = Path.of("../../catalog/target/schemas/clients/common/message");
+    private static final Path SCHEMAS =
+            Path.of(System.getProperty("wirecord.root"), "catalog/target/schemas/clients/common/message");
 
     @ParameterizedTest
     @ValueSource(ints = {10, 50})

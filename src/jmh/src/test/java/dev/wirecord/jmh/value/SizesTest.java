@@ -22,6 +22,9 @@ class SizesTest {
                 formats.protobuf().meanSize(),
                 formats.avro().meanSize());
 
-        assertTrue(Files.readString(Path.of("../site/speed.md")).contains(cells), shape + " " + cells);
+        assertTrue(
+                Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/speed.md"))
+                        .contains(cells),
+                shape + " " + cells);
     }
 }
