@@ -19,25 +19,25 @@
   </licenses>
 
   <modules>
-    <module>src/bom</module>
+    <module>src/lib/bom</module>
     <module>annotations</module>
     <module>runtime</module>
     <module>processor</module>
     <module>src/oracle</module>
-    <module>src/types</module>
+    <module>src/it/types</module>
     <module>samples</module>
     <module>catalog</module>
-    <module>src/json</module>
-    <module>src/views</module>
-    <module>src/browser</module>
+    <module>src/lib/json</module>
+    <module>src/web/views</module>
+    <module>src/web/browser</module>
     <module>explorer</module>
-    <module>net</module>
-    <module>src/netty</module>
-    <module>src/junit</module>
-    <module>src/serde</module>
-    <module>src/testing</module>
-    <module>src/api</module>
-    <module>src/properties</module>
+    <module>src/lib/net</module>
+    <module>src/lib/netty</module>
+    <module>src/lib/junit</module>
+    <module>src/lib/serde</module>
+    <module>src/lib/testing</module>
+    <module>src/it/api</module>
+    <module>src/it/properties</module>
     <module>src/jmh</module>
     <module>src/it</module>
     <module>src/it/net</module>

@@ -26,7 +26,7 @@ class ArchitectureTest {
     private static final String ROOT = "dev.wirecord.explorer.";
     private static final Path EXPLORER = Path.of("src/main/java/dev/wirecord/explorer");
     private static final Path VIEWS =
-            Path.of(System.getProperty("wirecord.root"), "src/views").resolve(EXPLORER);
+            Path.of(System.getProperty("wirecord.root"), "src/web/views").resolve(EXPLORER);
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([a-z0-9.]+)\\.([A-Z]\\w*)");
     private static final int MAX_FILES_PER_PACKAGE = 36;
 
@@ -133,7 +133,7 @@ class ArchitectureTest {
 
     @Test
     void theBrowserBuildCompilesOnlyItsOwnSources() throws IOException {
-        String pom = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/browser/pom.xml"));
+        String pom = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/web/browser/pom.xml"));
 
         assertFalse(Pattern.compile("add-source|copy-resources|src/main/java|jte-maven-plugin")
                 .matcher(pom)
