@@ -20,6 +20,7 @@
 
   <modules>
     <module>src/lib/bom</module>
+    <module>src/it/support</module>
     <module>annotations</module>
     <module>runtime</module>
     <module>processor</module>
@@ -194,6 +195,11 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-oracle</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -550,6 +556,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A profile, because this project and the support module cannot depend on that module. -->
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.wirecord</groupId>
+          <artifactId>wirecord-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Who only installs need not wait for what checks the sources. -->
       <id>unchecked</id>

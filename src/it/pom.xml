@@ -47,6 +47,11 @@
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
+    <!-- The project "gradle" reads the manual. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

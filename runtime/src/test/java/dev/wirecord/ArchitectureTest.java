@@ -3,31 +3,30 @@ package dev.wirecord;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.wirecord.support.JavaSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
 
-    private static final Path SOURCES = Path.of("src/main/java");
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([\\w.]+)");
-    private static final Path COMPRESSION = SOURCES.resolve("dev/wirecord/compression");
+    private static final List<JavaSource> SOURCES = JavaSource.under(Path.of("src/main/java/dev/wirecord"));
+    private static final String COMPRESSION = "dev.wirecord.compression";
     private static final Pattern LIBRARIES = Pattern.compile("(org\\.xerial|net\\.jpountz|com\\.github\\.luben)\\..*");
     // JSpecify's annotations are for the build; programs run without them.
     private static final Pattern ALLOWED = Pattern.compile("(java|dev\\.wirecord|org\\.jspecify\\.annotations)\\..*");
 
     @Test
-    void everyPackageSaysWhatItIsFor() throws IOException {
-        List<Path> packages = sources().map(Path::getParent).distinct().toList();
+    void everyPackageSaysWhatItIsFor() {
+        List<Path> packages = SOURCES.stream()
+                .map(source -> source.file().getParent())
+                .distinct()
+                .toList();
 
         assertFalse(packages.isEmpty());
         assertEquals(
@@ -38,10 +37,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRuntimeImportsTheJdkAndItselfOnly() throws IOException {
-        List<String> imports = sources()
-                .filter(file -> !file.startsWith(COMPRESSION))
-                .flatMap(ArchitectureTest::imports)
+    void theRuntimeImportsTheJdkAndItselfOnly() {
+        List<String> imports = SOURCES.stream()
+                .filter(source -> !source.packageName().equals(COMPRESSION))
+                .flatMap(source -> source.imports().stream())
                 .distinct()
                 .toList();
 
@@ -76,44 +75,22 @@ class ArchitectureTest {
             Map.entry("walk", Set.of("error", "io", "logical", "schema", "type")));
 
     @Test
-    void packagesImportWhatTheyMay() throws IOException {
-        Map<String, Set<String>> found = new TreeMap<>();
-        sources().forEach(file -> {
-            String owner = file.getParent().getFileName().toString();
-            imports(file)
-                    .filter(name -> name.startsWith("dev.wirecord."))
-                    .map(name -> name.split("\\.")[2])
-                    .filter(name -> !name.equals(owner))
-                    .forEach(name ->
-                            found.computeIfAbsent(owner, any -> new TreeSet<>()).add(name));
-        });
+    void packagesImportWhatTheyMay() {
+        Map<String, Set<String>> found = JavaSource.dependencies(SOURCES, name -> name.replace("dev.wirecord.", ""));
+        found.values().forEach(imported -> imported.retainAll(found.keySet()));
+        found.values().removeIf(Set::isEmpty);
 
         assertEquals(new TreeMap<>(ARROWS), found);
     }
 
     @Test
-    void onePackageKnowsTheLibrariesThatCompress() throws IOException {
-        List<Path> users = sources()
-                .filter(file ->
-                        imports(file).anyMatch(name -> LIBRARIES.matcher(name).matches()))
-                .map(Path::getParent)
+    void onePackageKnowsTheLibrariesThatCompress() {
+        List<String> users = SOURCES.stream()
+                .filter(source -> source.imports().stream().anyMatch(LIBRARIES.asMatchPredicate()))
+                .map(JavaSource::packageName)
                 .distinct()
                 .toList();
 
         assertEquals(List.of(COMPRESSION), users);
-    }
-
-    private static Stream<Path> sources() throws IOException {
-        try (Stream<Path> files = Files.walk(SOURCES.resolve("dev/wirecord"))) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList().stream();
-        }
-    }
-
-    private static Stream<String> imports(Path source) {
-        try {
-            return IMPORT.matcher(Files.readString(source)).results().map(match -> match.group(1));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.kafka;
 
+import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,16 +19,17 @@ import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
-import java.io.IOException;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -38,10 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The programs on the manual's pages about Kafka's APIs and the wire. */
 class ManualTest {
 
-    private static final Path TESTS = Path.of("src", "test", "java", "dev", "wirecord", "kafka");
-
-    private static final Path HEARTBEAT = Path.of(
-            System.getProperty("wirecord.root"), "src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
+    private static final Path HEARTBEAT =
+            Repository.path("src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
 
     private final CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
     private final Frames frames = new Frames(registry);
@@ -175,22 +175,17 @@ class ManualTest {
     /** The manual may break lines elsewhere. */
     @ParameterizedTest
     @CsvSource({"kafka.md, 3", "wire.md, 4", "entities.md, 1"})
-    void everyProgramOfAPageIsInATest(String page, int count) throws IOException {
-        String tests = withoutSpaces(Files.readString(TESTS.resolve("ManualTest.java"))
-                + Files.readString(TESTS.resolve("ChangedPartsTest.java"))
-                + Files.readString(HEARTBEAT));
-        List<String> programs = Pattern.compile("(?s)```java\n(.*?)```")
-                .matcher(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site", page)))
-                .results()
-                .map(program -> withoutSpaces(program.group(1)))
+    void everyProgramOfAPageIsInATest(String page, int count) {
+        List<String> tested = Stream.of(
+                        JavaSource.ofTest(ManualTest.class),
+                        JavaSource.ofTest(ChangedPartsTest.class),
+                        JavaSource.read(HEARTBEAT))
+                .flatMap(source -> source.examples().stream())
+                .map(Page::withoutWhitespace)
                 .toList();
+        List<String> programs = Page.read(page).blocks("java");
 
         assertEquals(count, programs.size());
-        programs.forEach(
-                program -> assertTrue(tests.contains("//tag::manual[]" + program + "//end::manual[]"), program));
-    }
-
-    private static String withoutSpaces(String text) {
-        return text.replaceAll("\\s", "");
+        programs.forEach(program -> assertTrue(tested.contains(withoutWhitespace(program)), program));
     }
 }

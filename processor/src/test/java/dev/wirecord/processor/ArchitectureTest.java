@@ -1,17 +1,13 @@
 package dev.wirecord.processor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.processor.fixture.Folders;
-import java.io.IOException;
+import dev.wirecord.support.JavaSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,9 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which package may import which, read from the import lines. */
 class ArchitectureTest {
 
-    private static final Path ROOT = Path.of("src/main/java");
+    private static final Path ROOT = Path.of("src/main/java/dev/wirecord/processor");
     private static final String OURS = "dev.wirecord.";
-    private static final String PROCESSOR = "dev.wirecord.processor.";
 
     /**
      * What a stage may import of ours, as words between spaces; {@code schema} stands for the runtime's schema model,
@@ -38,12 +33,14 @@ class ArchitectureTest {
         "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })
-    void aStageKnowsThoseBeforeIt(String stage, String allowed) throws IOException {
-        for (Path file : files(stage)) {
-            for (String imported : imports(file)) {
+    void aStageKnowsThoseBeforeIt(String stage, String allowed) {
+        for (JavaSource source : sources(stage)) {
+            for (String imported : source.imports()) {
                 if (imported.startsWith(OURS)) {
-                    String name = imported.substring(OURS.length()).replaceFirst("\\.[A-Z].*", "");
-                    assertTrue((" " + allowed + " ").contains(" " + name + " "), file + " must not import " + imported);
+                    String name = JavaSource.packageOf(imported).substring(OURS.length());
+                    assertTrue(
+                            (" " + allowed + " ").contains(" " + name + " "),
+                            source.file() + " must not import " + imported);
                 }
             }
         }
@@ -60,11 +57,13 @@ class ArchitectureTest {
         "lock,        javax.lang.model., false",
         "diagnostic,  javax.lang.model., true",
     })
-    void theModelAndTheEmittersDoNotKnowTheCompiler(String stage, String names, boolean whole) throws IOException {
-        for (Path file : files(stage)) {
-            for (String imported : imports(file)) {
+    void theModelAndTheEmittersDoNotKnowTheCompiler(String stage, String names, boolean whole) {
+        for (JavaSource source : sources(stage)) {
+            for (String imported : source.imports()) {
                 if (imported.startsWith("javax.lang.model.")) {
-                    assertTrue(whole || List.of(names.split(" ")).contains(imported), file + " imports " + imported);
+                    assertTrue(
+                            whole || List.of(names.split(" ")).contains(imported),
+                            source.file() + " imports " + imported);
                 }
             }
         }
@@ -79,24 +78,24 @@ class ArchitectureTest {
         "lock,        ''",
         "diagnostic,  ''",
     })
-    void onlyEmittersMakeCode(String stage, String names) throws IOException {
-        for (Path file : files(stage)) {
-            for (String imported : imports(file)) {
+    void onlyEmittersMakeCode(String stage, String names) {
+        for (JavaSource source : sources(stage)) {
+            for (String imported : source.imports()) {
                 if (imported.startsWith("com.palantir.")) {
                     String name = imported.substring(imported.lastIndexOf('.') + 1);
-                    assertTrue(List.of(names.split(" ")).contains(name), file + " imports " + imported);
+                    assertTrue(List.of(names.split(" ")).contains(name), source.file() + " imports " + imported);
                 }
             }
         }
     }
 
     @Test
-    void onlyOneClassPrints() throws IOException {
+    void onlyOneClassPrints() {
         TreeSet<String> printing = new TreeSet<>();
-        for (Path file : files("")) {
-            if (Folders.text(file).contains("printMessage")
-                    || imports(file).toString().contains(".Messager")) {
-                printing.add(file.getFileName().toString());
+        for (JavaSource source : sources("")) {
+            if (source.text().contains("printMessage")
+                    || source.imports().toString().contains(".Messager")) {
+                printing.add(source.file().getFileName().toString());
             }
         }
         // The one that comes before all others has to print when the rest cannot be loaded.
@@ -104,37 +103,23 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyPackageSaysWhatItIs() throws IOException {
-        for (Path file : files("")) {
-            assertTrue(Files.exists(file.resolveSibling("package-info.java")), file.getParent() + " says nothing");
+    void everyPackageSaysWhatItIs() {
+        for (JavaSource source : sources("")) {
+            assertTrue(
+                    Files.exists(source.file().resolveSibling("package-info.java")),
+                    source.file().getParent() + " says nothing");
         }
     }
 
     @Test
-    void classesStayShort() throws IOException {
-        for (Path file : files("")) {
-            long lines = Folders.text(file).lines().count();
-            assertTrue(lines <= 250, file + " has " + lines + " lines");
+    void classesStayShort() {
+        for (JavaSource source : sources("")) {
+            long lines = source.text().lines().count();
+            assertTrue(lines <= 250, source.file() + " has " + lines + " lines");
         }
     }
 
-    private static List<Path> files(String stage) throws IOException {
-        Path folder = ROOT.resolve(PROCESSOR.replace('.', '/')).resolve(stage);
-        try (Stream<Path> files = Files.walk(folder)) {
-            List<Path> found =
-                    files.filter(file -> file.toString().endsWith(".java")).toList();
-            assertFalse(found.isEmpty());
-            return found;
-        }
-    }
-
-    private static List<String> imports(Path file) {
-        List<String> imports = new ArrayList<>();
-        Folders.text(file)
-                .lines()
-                .filter(line -> line.startsWith("import "))
-                .forEach(line ->
-                        imports.add(line.replaceAll("^import (static )?", "").replaceAll(";.*", "")));
-        return imports;
+    private static List<JavaSource> sources(String stage) {
+        return JavaSource.under(ROOT.resolve(stage));
     }
 }

@@ -10,9 +10,7 @@ import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseTopicBuilder;
 import dev.wirecord.net.KafkaServer;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.wirecord.support.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,16 +25,12 @@ import org.junit.jupiter.api.Test;
 /** The examples of the manual do what the manual says. */
 class ManualTest {
 
-    private static final Path README = Path.of(System.getProperty("wirecord.root"), "README.md");
-    private static final Path PAGES = Path.of(System.getProperty("wirecord.root"), "src/site/explorer.md");
-    private static final List<Path> MANUAL = Stream.of(
+    private static final List<Page> MANUAL = Stream.of(
                     "command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
-            .map(page -> PAGES.resolveSibling(page + ".md"))
+            .map(page -> Page.read(page + ".md"))
             .toList();
-    private static final Path STORAGE = Path.of(System.getProperty("wirecord.root"), "src/site/storage.md");
-    private static final String PROMPT = "$ ";
-    private static final String COMMAND = PROMPT + "wirecord ";
-    private static final Pattern ENDLESS = Pattern.compile("\\$ wirecord (proxy|mock)\\b");
+    private static final String COMMAND = "wirecord ";
+    private static final Pattern ENDLESS = Pattern.compile("wirecord (proxy|mock)\\b");
     private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
     /** The broker that the examples ask. */
@@ -70,24 +64,17 @@ class ManualTest {
     }
 
     @Test
-    void examplesPrintWhatStandsBelowThem() throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (Path page : MANUAL) {
-            lines.addAll(Files.readAllLines(page));
-        }
+    void examplesPrintWhatStandsBelowThem() {
         List<String> run = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            boolean hasOutput = line.startsWith(COMMAND)
-                    && !lines.get(i + 1).startsWith(PROMPT)
-                    && !lines.get(i + 1).startsWith("```");
+        for (Page.Command command : commands(MANUAL)) {
+            String line = command.line();
             // Pipes and files are a shell's, and proxy and mock do not end.
-            if (hasOutput
+            if (!command.output().isEmpty()
                     && !line.contains(" | ")
                     && !line.contains(" -f ")
                     && !ENDLESS.matcher(line).lookingAt()) {
                 Run example = Run.of(arguments(line));
-                assertEquals(output(lines, i + 1), (example.err() + example.out()).stripTrailing(), line);
+                assertEquals(command.output(), (example.err() + example.out()).stripTrailing(), line);
                 run.add(line);
             }
         }
@@ -96,28 +83,27 @@ class ManualTest {
 
     /** Also of the examples that need a shell, files or somebody's cluster. */
     @Test
-    void examplesHaveOptionsThatExist() throws IOException {
-        List<String> examples = new ArrayList<>();
-        List<Path> pages = new ArrayList<>(List.of(README, PAGES, PAGES.resolveSibling("captures.md"), STORAGE));
+    void examplesHaveOptionsThatExist() {
+        List<Page> pages = new ArrayList<>(
+                List.of(Page.readme(), Page.read("explorer.md"), Page.read("captures.md"), Page.read("storage.md")));
         pages.addAll(MANUAL);
-        for (Path page : pages) {
-            examples.addAll(Files.readAllLines(page).stream()
-                    .filter(line -> line.startsWith(COMMAND))
-                    .map(line -> line.replaceFirst(" [|>] .*", ""))
-                    .toList());
-        }
+        List<String> examples = commands(pages).stream()
+                .map(command -> command.line().replaceFirst(" [|>] .*", ""))
+                .toList();
         examples.forEach(example -> Wirecord.commandLine().parseArgs(arguments(example)));
         assertTrue(examples.size() >= 20, examples::toString);
     }
 
     @Test
-    void theRequestOfTheReadmeIsExplained() throws IOException {
-        String line = Files.readAllLines(README).stream()
+    void theRequestOfTheReadmeIsExplained() {
+        String line = Page.readme()
+                .text()
+                .lines()
                 .filter(each -> each.startsWith("wirecord explain "))
                 .findFirst()
                 .orElseThrow();
 
-        assertTrue(Run.of(arguments(PROMPT + line)).expect(0).out().contains("ApiVersionsRequest v0"));
+        assertTrue(Run.of(arguments(line)).expect(0).out().contains("ApiVersionsRequest v0"));
     }
 
     private String[] arguments(String line) {
@@ -136,11 +122,10 @@ class ManualTest {
                 .orElseThrow();
     }
 
-    private static String output(List<String> lines, int from) {
-        int to = from;
-        while (!lines.get(to).startsWith("```") && !lines.get(to).startsWith(PROMPT)) {
-            to++;
-        }
-        return String.join("\n", lines.subList(from, to)).stripTrailing();
+    private static List<Page.Command> commands(List<Page> pages) {
+        return pages.stream()
+                .flatMap(page -> page.commands().stream())
+                .filter(command -> command.line().startsWith(COMMAND))
+                .toList();
     }
 }

@@ -12,10 +12,10 @@ import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,13 +70,14 @@ class ProxyCommandTest {
     }
 
     @Test
-    void itPrintsWhatTheManualShows() throws IOException {
-        List<String> shown =
-                Files.readAllLines(Path.of(System.getProperty("wirecord.root"), "src/site/command-proxy.md")).stream()
-                        .dropWhile(line -> !line.startsWith("$ wirecord proxy"))
-                        .skip(1)
-                        .takeWhile(line -> !line.startsWith("```"))
-                        .toList();
+    void itPrintsWhatTheManualShows() {
+        List<String> shown = Page.read("command-proxy.md").commands().stream()
+                .filter(command -> command.line().startsWith("wirecord proxy"))
+                .findFirst()
+                .orElseThrow()
+                .output()
+                .lines()
+                .toList();
 
         assertTrue(Pattern.compile(START).matcher(shown.get(0)).find(), shown.get(0));
         assertTrue(shown.size() > 3);

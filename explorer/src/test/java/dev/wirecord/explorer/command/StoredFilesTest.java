@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explorer.json.JsonTexts;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,8 +32,7 @@ class StoredFilesTest {
 
     private static final String NAME = "00000000000000000000.log";
 
-    private static final Path MANUAL = Path.of(System.getProperty("wirecord.root"), "src/site/storage.md");
-    private static final String COMMAND = "$ wirecord ";
+    private static final String COMMAND = "wirecord ";
 
     @TempDir
     Path data;
@@ -249,21 +249,17 @@ class StoredFilesTest {
         Files.copy(payments, damaged);
         change(damaged, position(1) - 3, '9');
         change(damaged, position(1) + 8, 1);
-        List<String> lines = Files.readAllLines(MANUAL);
         int examples = 0;
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).startsWith(COMMAND) && !lines.get(i).contains(" | ")) {
-                List<String> output = lines.subList(i + 1, lines.size()).stream()
-                        .takeWhile(line -> !line.startsWith("```"))
-                        .toList();
-                String[] arguments = lines.get(i).substring(COMMAND.length()).split(" ", -1);
+        for (Page.Command command : Page.read("storage.md").commands()) {
+            if (command.line().startsWith(COMMAND) && !command.line().contains(" | ")) {
+                String[] arguments = command.line().substring(COMMAND.length()).split(" ", -1);
                 arguments[arguments.length - 1] =
                         data.resolve(arguments[arguments.length - 1]).toString();
-                assertEquals(String.join("\n", output), Run.of(arguments).out().stripTrailing(), lines.get(i));
+                assertEquals(command.output(), Run.of(arguments).out().stripTrailing(), command.line());
                 examples++;
             }
         }
-        assertTrue(examples >= 4, () -> "few examples in " + MANUAL);
+        assertTrue(examples >= 4, "few examples in storage.md");
     }
 
     @Test

@@ -6,17 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ class EvolutionPageTest extends OrderFixture {
             Map.of("smallCents", "[LockRenamed]", "Money total", "[LockRenamed]", "@KafkaRetired", "[LockBytesChange]");
 
     private static final String OLD = "old.";
-    private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
+    private static final Page PAGE = Page.read("evolution.md");
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");
     private static final String CALLER = """
             import dev.wirecord.codec.MessageCodec;
@@ -83,18 +82,18 @@ class EvolutionPageTest extends OrderFixture {
         releaseFirstBlock(FIRST_RELEASE);
     }
 
-    static Stream<String> sectionsWithCode() throws IOException {
-        return sections().entrySet().stream()
-                .filter(section -> !section.getValue().isEmpty())
+    static Stream<String> sectionsWithCode() {
+        return PAGE.sections().entrySet().stream()
+                .filter(section -> !section.getValue().blocks().isEmpty())
                 .map(Map.Entry::getKey);
     }
 
     @ParameterizedTest
     @MethodSource("sectionsWithCode")
     void examplesCompileAndGiveTheResultsShown(String heading) throws Exception {
-        for (MatchResult block : sections().get(heading)) {
-            String text = block.group(2);
-            if (block.group(1).equals("diff")) {
+        for (Page.Block block : PAGE.section(heading).blocks()) {
+            String text = block.code();
+            if (block.language().equals("diff")) {
                 List<String> lines = text.lines().toList();
                 editLock(lines.get(0).substring(1), lines.get(1).substring(1));
             } else if (TYPE_NAME.matcher(text).find()) {
@@ -136,21 +135,8 @@ class EvolutionPageTest extends OrderFixture {
                 """);
     }
 
-    /** Returns the code blocks under each second-level heading. */
-    private static Map<String, List<MatchResult>> sections() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/evolution.md"))
-                .replace("\r", "");
-        Map<String, List<MatchResult>> sections = new LinkedHashMap<>();
-        for (String section : page.split("\n## ", -1)) {
-            sections.put(
-                    section.substring(0, section.indexOf('\n')),
-                    BLOCK.matcher(section).results().toList());
-        }
-        return sections;
-    }
-
     private void releaseFirstBlock(String heading) throws IOException {
-        release(sections().get(heading).get(0).group(2));
+        release(PAGE.section(heading).blocks().get(0).code());
     }
 
     private Workspace latest() {

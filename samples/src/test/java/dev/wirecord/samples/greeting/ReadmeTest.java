@@ -1,9 +1,13 @@
 package dev.wirecord.samples.greeting;
 
+import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.samples.orders.OrderSample;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What README and manual show is what is compiled and run here and in the newcomer project of the catalog. */
@@ -23,22 +25,22 @@ class ReadmeTest {
 
     private static final String CHANGE = "src/test/java/dev/wirecord/samples/inventory/ChangedLinesTest.java";
 
-    private static final Path NEWCOMER = Path.of(System.getProperty("wirecord.root"), "src/it/projects/catalog");
+    private static final Path NEWCOMER = Repository.path("src/it/projects/catalog");
 
     /** Worked out from the protocol guide: compact string "Ada", int32 3, no tagged fields. */
     private static final String OUTPUT = "044164610000000300\nGreetRequest[name=Ada, times=3]\n";
 
-    private static final Path README = Path.of(System.getProperty("wirecord.root"), "README.md");
-    private static final Path MESSAGES = Path.of(System.getProperty("wirecord.root"), "src/site/messages.md");
-    private static final Path CATALOG = Path.of(System.getProperty("wirecord.root"), "src/site/kafka.md");
+    private static final Page README = Page.readme();
+    private static final Page MESSAGES = Page.read("messages.md");
+    private static final Page CATALOG = Page.read("kafka.md");
     private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
 
     @Test
-    void readmeShowsTheOrderSample() throws IOException {
+    void readmeShowsTheOrderSample() {
         assertEquals(
-                withoutSpaces(
+                withoutWhitespace(
                         region(ORDERS.resolve("PlaceOrderRequest.java")) + region(ORDERS.resolve("OrderSample.java"))),
-                withoutSpaces(String.join("", blocks("java", README))));
+                withoutWhitespace(String.join("", README.blocks("java"))));
     }
 
     @Test
@@ -50,66 +52,52 @@ class ReadmeTest {
                 + "\nPlaceOrderRequest[items={tea=2}, shipping=EXPRESS, note=Optional[gift], timeout=PT30S]\n";
 
         assertEquals(expected, outputOf(OrderSample::main));
-        assertEquals(List.of(expected), blocks("text", README));
+        assertEquals(List.of(expected), outputs(README));
         assertTrue(Files.readString(Path.of("pom.xml")).contains("<exec.mainClass>" + OrderSample.class.getName()));
     }
 
-    private static String withoutSpaces(String code) {
-        return code.replaceAll("\\s", "");
+    @Test
+    void codeIsThatOfTheSampleAndOfATest() {
+        String change = region(Path.of(CHANGE));
+        assertEquals(List.of(region(Path.of(SOURCE)), change), MESSAGES.blocks("java"));
     }
 
     @Test
-    void codeIsThatOfTheSampleAndOfATest() throws IOException {
-        String change = region(Path.of(CHANGE)).replaceAll("(?m)^ {8}", "");
-        assertEquals(List.of(region(Path.of(SOURCE)), change), blocks("java", MESSAGES));
-    }
-
-    @Test
-    void codeIsThatOfTheNewcomerProject() throws IOException {
+    void codeIsThatOfTheNewcomerProject() {
         String program = region(NEWCOMER.resolve("src/main/java/org/example/Heartbeat.java"));
-        assertEquals(
-                program.replaceAll("(?m)^ {8}", ""), blocks("java", CATALOG).get(0));
+        assertEquals(program, CATALOG.blocks("java").get(0));
     }
 
-    private static String region(Path source) throws IOException {
-        String text = Files.readString(source);
-        int begin = text.indexOf('\n', text.indexOf("// tag::")) + 1;
-        return text.substring(begin, text.lastIndexOf('\n', text.indexOf("// end::")) + 1);
+    private static String region(Path source) {
+        return JavaSource.read(source).examples().get(0);
+    }
+
+    /** Returns the text blocks as a program prints them, with a final newline. */
+    private static List<String> outputs(Page page) {
+        return page.blocks("text").stream().map(block -> block + "\n").toList();
     }
 
     @Test
-    void outputIsThatOfTheSample() throws IOException {
+    void outputIsThatOfTheSample() {
         assertEquals(OUTPUT, outputOf(Greeting::main));
-        assertEquals(List.of(OUTPUT), blocks("text", MESSAGES));
+        assertEquals(List.of(OUTPUT), outputs(MESSAGES));
     }
 
     @Test
     void outputIsThatOfTheNewcomerProject() throws IOException {
-        assertEquals(List.of(Files.readString(NEWCOMER.resolve("expected.txt"))), blocks("text", CATALOG));
+        assertEquals(List.of(Files.readString(NEWCOMER.resolve("expected.txt"))), outputs(CATALOG));
     }
 
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
-        assertEquals(List.of(build), versions(Files.readString(CATALOG)));
-        assertTrue(Files.readString(README).contains("The version is " + build + "."));
-        assertEquals(List.of(build, build, build), versions(Files.readString(MESSAGES)));
+        assertEquals(List.of(build), versions(CATALOG.text()));
+        assertTrue(README.text().contains("The version is " + build + "."));
+        assertEquals(List.of(build, build, build), versions(MESSAGES.text()));
     }
 
     private static List<String> versions(String xml) {
-        return all("<artifactId>wirecord-\\w+</artifactId>\\s*<version>([^<]+)</version>", xml);
-    }
-
-    private static List<String> blocks(String language, Path page) throws IOException {
-        return all("(?s)```" + language + "\n(.*?)```", Files.readString(page));
-    }
-
-    private static List<String> all(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
-                .results()
-                .map((MatchResult match) -> match.group(1))
-                .toList();
+        return Page.matches("<artifactId>wirecord-\\w+</artifactId>\\s*<version>([^<]+)</version>", xml);
     }
 
     private static String outputOf(Consumer<String[]> main) {

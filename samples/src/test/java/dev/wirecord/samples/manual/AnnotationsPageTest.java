@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.DirectoryStream;
@@ -37,8 +39,7 @@ class AnnotationsPageTest {
 
     static List<Class<?>> annotations() throws IOException, ClassNotFoundException {
         List<Class<?>> types = new ArrayList<>();
-        Path sources =
-                Path.of(System.getProperty("wirecord.root"), "annotations/src/main/java/dev/wirecord/annotation");
+        Path sources = Repository.path("annotations/src/main/java/dev/wirecord/annotation");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(sources, "*.java")) {
             for (Path file : files) {
                 String name = file.getFileName().toString().replace(".java", "");

@@ -16,6 +16,8 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
@@ -25,7 +27,6 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.HexFormat;
@@ -190,18 +191,13 @@ class TypesPageTest {
         examples(new PrintWriter(printed));
 
         assertEquals(
-                String.join("", page.blocks("text")).lines().toList(),
+                String.join("\n", page.blocks("text")).lines().toList(),
                 printed.toString().lines().toList());
     }
 
     @Test
-    void pageShowsTheExamples() throws IOException {
-        String source =
-                Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
-
-        assertEquals(
-                normalized(Page.matches("(?s)// tag::manual\\[]\n(.*?)// end::manual", source)),
-                normalized(page.blocks("java")));
+    void pageShowsTheExamples() {
+        assertEquals(normalized(JavaSource.ofTest(getClass()).examples()), normalized(page.blocks("java")));
     }
 
     @Test
@@ -317,9 +313,6 @@ class TypesPageTest {
     }
 
     private static List<String> normalized(List<String> examples) {
-        return examples.stream()
-                .map(code -> code.replaceAll("\\s", ""))
-                .sorted()
-                .toList();
+        return examples.stream().map(Page::withoutWhitespace).sorted().toList();
     }
 }

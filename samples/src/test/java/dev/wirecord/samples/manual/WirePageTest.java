@@ -10,6 +10,7 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.support.Page;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 

@@ -10,51 +10,40 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples of registry.md and compares their code and output with the page. */
 class RegistryPageTest {
 
-    private static final Path PAGE = Path.of(System.getProperty("wirecord.root"), "src/site/registry.md");
+    private static final Page PAGE = Page.read("registry.md");
 
     @Test
-    void theExamplesPrintWhatThePageShows() throws IOException {
+    void theExamplesPrintWhatThePageShows() {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         examples(new PrintStream(printed, true, StandardCharsets.UTF_8));
 
         assertEquals(
-                String.join("", blocks(PAGE, "```text\n(.*?)```")).lines().toList(),
+                String.join("\n", PAGE.blocks("text")).lines().toList(),
                 printed.toString(StandardCharsets.UTF_8).lines().toList());
     }
 
     @Test
-    void thePageShowsTheExamples() throws IOException {
+    void thePageShowsTheExamples() {
         List<String> examples = new ArrayList<>();
         for (Class<?> type : List.of(LeaseRequest.class, LeaseResponse.class, getClass())) {
-            Path source = Path.of("src/test/java", type.getName().replace('.', '/') + ".java");
-            examples.addAll(blocks(source, "// tag::manual\\[]\n(.*?)\\s*// end::manual"));
+            examples.addAll(JavaSource.ofTest(type).examples());
         }
 
-        assertEquals(String.join("\n\n", examples), String.join("\n\n", blocks(PAGE, "```java\n(.*?)\n```")));
-    }
-
-    private static List<String> blocks(Path file, String regex) throws IOException {
-        return Pattern.compile(regex, Pattern.DOTALL)
-                .matcher(Files.readString(file))
-                .results()
-                .map(found -> found.group(1).stripIndent())
-                .toList();
+        assertEquals(String.join("\n\n", examples), String.join("\n\n", PAGE.blocks("java")));
     }
 
     private static void examples(PrintStream out) {

@@ -2,9 +2,8 @@ package dev.wirecord.jmh.value;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.Page;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,9 +21,6 @@ class SizesTest {
                 formats.protobuf().meanSize(),
                 formats.avro().meanSize());
 
-        assertTrue(
-                Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/speed.md"))
-                        .contains(cells),
-                shape + " " + cells);
+        assertTrue(Page.read("speed.md").text().contains(cells), shape + " " + cells);
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.json;
 
+import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,17 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
-import java.io.IOException;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples of json.md and compares their code and output with the page. */
 class JsonPageTest {
+
+    private static final Page PAGE = Page.read("json.md");
 
     enum Status {
         @KafkaCode(0)
@@ -30,21 +31,20 @@ class JsonPageTest {
     record Order(long id, Status status) {}
 
     @Test
-    void examplesPrintWhatThePageShows() throws IOException {
+    void examplesPrintWhatThePageShows() {
         StringWriter printed = new StringWriter();
         runExamples(new PrintWriter(printed));
         assertEquals(
-                blocks("text").stream().flatMap(String::lines).toList(),
+                PAGE.blocks("text").stream().flatMap(String::lines).toList(),
                 printed.toString().lines().toList());
     }
 
     @Test
-    void everyExampleIsInThisFile() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/wirecord/json/JsonPageTest.java"))
-                .replaceAll("\\s", "");
-        List<String> examples = blocks("java");
+    void everyExampleIsInThisFile() {
+        String source = withoutWhitespace(JavaSource.ofTest(JsonPageTest.class).text());
+        List<String> examples = PAGE.blocks("java");
         assertFalse(examples.isEmpty());
-        examples.forEach(code -> assertTrue(source.contains(code.replaceAll("\\s", "")), code));
+        examples.forEach(code -> assertTrue(source.contains(withoutWhitespace(code)), code));
     }
 
     private static void runExamples(PrintWriter out) {
@@ -57,13 +57,5 @@ class JsonPageTest {
         } catch (WirecordJsonException e) {
             out.println(e.getMessage());
         }
-    }
-
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\\R(.*?)```")
-                .matcher(Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/json.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
     }
 }

@@ -4,61 +4,37 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.wirecord.support.JavaSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
 
-    private static final Path SOURCES = Path.of("src/main/java");
-    private static final Pattern IMPORT =
-            Pattern.compile("(?m)^import (?:static )?(dev\\.wirecord\\.net[a-z.]*)\\.[A-Z]");
+    private static final String ROOT = "dev.wirecord.net";
+    private static final Path DIRECTORY = Path.of("src/main/java/dev/wirecord/net");
+    private static final List<JavaSource> SOURCES = JavaSource.under(DIRECTORY);
 
     /** Which packages of this module each of them imports. */
-    private static Map<String, Set<String>> arrows() throws IOException {
-        Map<String, Set<String>> arrows = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(SOURCES.resolve("dev/wirecord/net"))) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".java")).toList()) {
-                String owner = SOURCES.relativize(file.getParent()).toString().replace('/', '.');
-                Set<String> imported = arrows.computeIfAbsent(owner, any -> new TreeSet<>());
-                IMPORT.matcher(Files.readString(file)).results().forEach(found -> imported.add(found.group(1)));
-                imported.remove(owner);
-            }
-        }
+    private static Map<String, Set<String>> arrows() {
+        Map<String, Set<String>> arrows = JavaSource.dependencies(SOURCES, name -> name);
+        arrows.values().forEach(imported -> imported.retainAll(arrows.keySet()));
         return arrows;
     }
 
     @Test
-    void arrowsGoOneWay() throws IOException {
-        Map<String, Set<String>> left = arrows();
-        assertTrue(left.size() > 1);
-        List<String> ends;
-        do {
-            ends = left.entrySet().stream()
-                    .filter(entry -> entry.getValue().isEmpty())
-                    .map(Map.Entry::getKey)
-                    .toList();
-            left.keySet().removeAll(Set.copyOf(ends));
-            for (Set<String> imports : left.values()) {
-                imports.removeAll(Set.copyOf(ends));
-            }
-        } while (!ends.isEmpty());
-
-        assertEquals(Map.of(), left, "These packages import each other");
+    void arrowsGoOneWay() {
+        assertTrue(arrows().size() > 1);
+        assertEquals(Map.of(), JavaSource.cycles(SOURCES, name -> name), "These packages import each other");
     }
 
     @Test
-    void theMockHasOneLockAndNeverWaits() throws IOException {
+    void theMockHasOneLockAndNeverWaits() {
         assertEquals(Set.of("ClusterLock.java"), mockFilesWith("\\bsynchronized"));
         assertEquals(
                 Set.of(),
@@ -68,7 +44,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheClockRunsClusterCodeOnItsOwnThread() throws IOException {
+    void onlyTheClockRunsClusterCodeOnItsOwnThread() {
         assertEquals(
                 Set.of("Clock.java"),
                 mockFilesWith(
@@ -76,24 +52,18 @@ class ArchitectureTest {
     }
 
     /** Returns the names of the mock's source files that contain a pattern. */
-    private static Set<String> mockFilesWith(String regex) throws IOException {
-        Path net = SOURCES.resolve("dev/wirecord/net");
+    private static Set<String> mockFilesWith(String regex) {
         Pattern pattern = Pattern.compile(regex);
-        Set<String> names = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(net)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String name = file.getFileName().toString();
-                boolean isMock = file.startsWith(net.resolve("mock")) || name.matches("(Mock|Broker).*");
-                if (isMock && pattern.matcher(Files.readString(file)).find()) {
-                    names.add(name);
-                }
-            }
-        }
-        return names;
+        return SOURCES.stream()
+                .filter(source -> source.packageName().startsWith(ROOT + ".mock")
+                        || source.name().matches("(Mock|Broker).*"))
+                .filter(source -> pattern.matcher(source.text()).find())
+                .map(source -> source.name() + ".java")
+                .collect(Collectors.toSet());
     }
 
     @Test
-    void behavioursKnowNeitherSocketsNorRules() throws IOException {
+    void behavioursKnowNeitherSocketsNorRules() {
         arrows().forEach((owner, imports) -> {
             if (owner.startsWith("dev.wirecord.net.mock")) {
                 imports.removeIf(name -> name.startsWith("dev.wirecord.net.mock"));
@@ -103,23 +73,21 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRootPackageHasOnlyPublicTypes() throws IOException {
-        try (Stream<Path> files = Files.list(SOURCES.resolve("dev/wirecord/net"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertTrue(
-                        file.endsWith("package-info.java")
-                                || Files.readString(file).contains("\npublic "),
-                        file.toString());
+    void theRootPackageHasOnlyPublicTypes() {
+        for (JavaSource source : SOURCES) {
+            if (source.packageName().equals(ROOT) && !source.name().equals("package-info")) {
+                assertTrue(source.text().contains("\npublic "), source.name());
             }
         }
     }
 
     @Test
-    void thePipelineUsesNoSockets() throws IOException {
+    void thePipelineUsesNoSockets() {
         assertFalse(Objects.requireNonNull(arrows().get("dev.wirecord.net.internal.server"))
                 .contains("dev.wirecord.net.internal.transport"));
         for (String name : List.of("Handler", "Request", "Response", "ClientSession", "RuleChain", "ResponseQueue")) {
-            String source = Files.readString(SOURCES.resolve("dev/wirecord/net/internal/dispatch/" + name + ".java"));
+            String source = JavaSource.read(DIRECTORY.resolve("internal/dispatch/" + name + ".java"))
+                    .text();
             assertFalse(source.contains(".transport."), name);
         }
     }

@@ -23,6 +23,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.schema.EntityType;
+import dev.wirecord.support.Page;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -149,7 +150,7 @@ class AuthorizeAgreesTest {
 
         assertEquals(expected, adminCalls(proxy.address(), BY_FILTER));
         expected.forEach((call, outcomes) -> assertTrue(outcomes.endsWith("AuthorizationException"), call));
-        Manual.requireExample("filters.md", AuthorizeAgreesTest.class);
+        Page.read("filters.md").assertShowsExamplesOf(AuthorizeAgreesTest.class);
     }
 
     private static Map<String, String> adminCalls(String address, String denied) throws Exception {

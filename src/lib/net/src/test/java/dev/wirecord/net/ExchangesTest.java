@@ -22,6 +22,7 @@ import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -100,7 +101,7 @@ class ExchangesTest {
                 server.exchanges().of(HeartbeatRequest.class).get(0).request();
         // end::manual[]
         assertEquals("orders", first.groupId());
-        Manual.requireExample("server.md", ExchangesTest.class);
+        Page.read("server.md").assertShowsExamplesOf(ExchangesTest.class);
     }
 
     @Test

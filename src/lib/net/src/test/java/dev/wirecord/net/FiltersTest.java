@@ -23,6 +23,7 @@ import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -284,7 +285,7 @@ class FiltersTest {
                             .request()
                             .acks());
         }
-        Manual.requireExample("filters.md", FiltersTest.class);
+        Page.read("filters.md").assertShowsExamplesOf(FiltersTest.class);
     }
 
     private static ProduceRequest produce(String value, int acks) {

@@ -40,8 +40,8 @@ import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.Records;
+import dev.wirecord.support.Page;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -116,12 +116,7 @@ class KafkaConnectionTest {
             response.topics().forEach(topic -> System.out.println(topic.name()));
         }
         // end::manual[]
-        String source = Files.readString(Path.of("src/test/java/dev/wirecord/net/KafkaConnectionTest.java"));
-        int begin = source.indexOf('\n', source.indexOf("// tag::manual[]")) + 1;
-        String example = source.substring(begin, source.indexOf("        // end::manual[]"))
-                .replaceAll("(?m)^ {8}", "");
-        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/connection.md"));
-        assertTrue(page.contains("```java\n" + example + "```"), "the manual shows other code");
+        Page.read("connection.md").assertShowsExamplesOf(KafkaConnectionTest.class);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.oracle.broker.SharedBroker;
+import dev.wirecord.support.Page;
 import java.io.DataInputStream;
 import java.net.Socket;
 import java.time.Duration;
@@ -127,7 +128,7 @@ class KafkaProxyTest {
             proxy.verify();
         }
         // end::manual[]
-        Manual.requireExample("proxy.md", KafkaProxyTest.class);
+        Page.read("proxy.md").assertShowsExamplesOf(KafkaProxyTest.class);
     }
 
     private static void runMyClient(String address) throws Exception {

@@ -30,6 +30,7 @@ import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.rule.Moment;
+import dev.wirecord.support.Page;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -104,7 +105,7 @@ class KafkaServerTest {
             server.verify();
         }
         // end::manual[]
-        Manual.requireExample("server.md", KafkaServerTest.class);
+        Page.read("server.md").assertShowsExamplesOf(KafkaServerTest.class);
     }
 
     private void runMyClient(String address) throws IOException {

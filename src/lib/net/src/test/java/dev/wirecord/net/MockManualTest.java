@@ -11,9 +11,8 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.support.Page;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -142,14 +141,13 @@ class MockManualTest {
     // end::manual[]
 
     @Test
-    void theManualShowsThis() throws IOException {
-        Manual.requireExample("mock.md", MockManualTest.class);
+    void theManualShowsThis() {
+        Page.read("mock.md").assertShowsExamplesOf(MockManualTest.class);
     }
 
     @Test
     void theManualListsTheOfferedApis() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/mock.md"));
-        String table = page.substring(page.indexOf("## Implemented APIs"), page.indexOf("## What differs"));
+        String table = Page.read("mock.md").section("Implemented APIs").text();
         Set<String> listed = Pattern.compile("(?<=[|,] )[A-Z]\\w+ \\d+(-\\d+)?(?=,| \\|)")
                 .matcher(table)
                 .results()

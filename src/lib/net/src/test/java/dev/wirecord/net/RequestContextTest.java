@@ -18,6 +18,7 @@ import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +131,7 @@ class RequestContextTest {
                 assertTrue(other.listGroups().all().get().isEmpty());
             }
         }
-        Manual.requireExample("rules.md", RequestContextTest.class);
+        Page.read("rules.md").assertShowsExamplesOf(RequestContextTest.class);
     }
 
     private <T> T note(RequestContext context, T result) {

@@ -20,6 +20,7 @@ import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.net.sasl.ScramCredential;
+import dev.wirecord.support.Page;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -141,7 +142,7 @@ class SecureServerTest {
                     UnsupportedSaslMechanismException.class,
                     refusal(server, login("SASL_PLAINTEXT", "SCRAM-SHA-256", PASSWORD)));
         }
-        Manual.requireExample("authentication.md", SecureServerTest.class);
+        Page.read("authentication.md").assertShowsExamplesOf(SecureServerTest.class);
     }
 
     @Test

@@ -95,7 +95,7 @@ public final class ClientPrograms {
             var error = assertThrows(RecordDeserializationException.class, () -> Topics.read(consumer, topic, 0, 1));
 
             assertEquals(
-                    Manual.blocks("text").get(0),
+                    Manual.PAGE.blocks("text").get(0),
                     assertInstanceOf(SerializationException.class, error.getCause())
                             .getMessage()
                             .replace(topic, "orders"));
@@ -157,8 +157,8 @@ public final class ClientPrograms {
 
     private Map<String, Object> manualConfigs() throws IOException {
         Properties properties = new Properties();
-        properties.load(
-                new StringReader(Manual.blocks("properties").get(0).replace("com.example.", "dev.wirecord.serde.")));
+        properties.load(new StringReader(
+                Manual.PAGE.blocks("properties").get(0).replace("com.example.", "dev.wirecord.serde.")));
         Map<String, Object> configs =
                 new HashMap<>(Map.of("bootstrap.servers", bootstrapServers, "fetch.max.wait.ms", 50));
         properties.forEach((name, value) -> configs.put((String) name, value));

@@ -3,7 +3,8 @@ package dev.wirecord.serde;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.schema.Versions;
-import java.io.IOException;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,10 +34,7 @@ class ManualTest {
     void theStoredFormatShowsTheBytesOfTheFirstRecord(@TempDir Path directory) throws Exception {
         Class<?> type = Generation.compile(
                 directory.resolve("first"), "Order", Manual.records().get(0));
-        String shown = String.join(
-                "",
-                Manual.find(
-                        Path.of(System.getProperty("wirecord.root"), "src/site/serde.md"), "\\| `([0-9a-f ]+)` \\|\n"));
+        String shown = String.join("", Page.matches("\\| `([0-9a-f ]+)` \\|\n", Manual.PAGE.text()));
 
         Object order = WirecordDeserializer.of(type)
                 .deserialize("orders", HexFormat.of().parseHex(shown.replace(" ", "")));
@@ -47,16 +45,14 @@ class ManualTest {
     }
 
     @Test
-    void everyJavaExampleIsFromATest() throws IOException {
+    void everyJavaExampleIsFromATest() {
         List<String> tested = new ArrayList<>();
-        for (String name : List.of("ClientPrograms", "ShopListener", "ManualTest")) {
-            tested.addAll(Manual.find(
-                    Path.of("src/test/java/dev/wirecord/serde", name + ".java"),
-                    "// tag::manual\\[]\n(.*?)\\s*// end::manual"));
+        for (Class<?> type : List.of(ClientPrograms.class, ShopListener.class, ManualTest.class)) {
+            tested.addAll(JavaSource.ofTest(type).examples());
         }
 
         // UpgradeTest compiles the records from the page.
-        List<String> shown = new ArrayList<>(Manual.blocks("java"));
+        List<String> shown = new ArrayList<>(Manual.PAGE.blocks("java"));
         shown.removeAll(Manual.records());
         assertEquals(tested, shown);
     }

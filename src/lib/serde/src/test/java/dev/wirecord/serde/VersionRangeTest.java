@@ -10,11 +10,11 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.support.Repository;
 import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +131,7 @@ class VersionRangeTest {
 
     @Test
     void aCodecOfAnEarlierReleaseTakesOnlyASingleVersion() throws IOException, ClassNotFoundException {
-        URL released = Path.of(System.getProperty("wirecord.root"), "src/it/api/released/types/classes")
+        URL released = Repository.path("src/it/api/released/types/classes")
                 .toRealPath()
                 .toUri()
                 .toURL();

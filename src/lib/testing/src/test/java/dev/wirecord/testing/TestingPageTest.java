@@ -1,5 +1,6 @@
 package dev.wirecord.testing;
 
+import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,17 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
-import java.io.IOException;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples of the manual page. */
 class TestingPageTest {
+
+    private static final Page PAGE = Page.read("testing.md");
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Order(String id, List<Line> lines) {}
@@ -38,9 +39,9 @@ class TestingPageTest {
     }
 
     @Test
-    void nanosecondsFailAsShown() throws IOException {
+    void nanosecondsFailAsShown() {
         AssertionError failure = assertThrows(AssertionError.class, TestingPageTest::checkNanoseconds);
-        assertEquals(blocks("text"), List.of(failure.getMessage()));
+        assertEquals(PAGE.blocks("text"), List.of(failure.getMessage()));
     }
 
     private static void checkNanoseconds() {
@@ -49,20 +50,12 @@ class TestingPageTest {
     }
 
     @Test
-    void everyJavaBlockIsInThisTest() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/wirecord/testing/TestingPageTest.java"));
-        assertFalse(blocks("java").isEmpty());
-        for (String block : blocks("java")) {
-            assertTrue(source.replaceAll("\\s", "").contains(block.replaceAll("\\s", "")), block);
+    void everyJavaBlockIsInThisTest() {
+        String source =
+                withoutWhitespace(JavaSource.ofTest(TestingPageTest.class).text());
+        assertFalse(PAGE.blocks("java").isEmpty());
+        for (String block : PAGE.blocks("java")) {
+            assertTrue(source.contains(withoutWhitespace(block)), block);
         }
-    }
-
-    private static List<String> blocks(String language) throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("wirecord.root"), "src/site/testing.md"));
-        return Pattern.compile("(?s)```" + language + "\n(.*?)\n```")
-                .matcher(page)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
     }
 }

@@ -3,6 +3,8 @@ package org.example.gradle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.kotlin.cli.common.ExitCode;
 import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
@@ -20,9 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The build files of the manual's page about Gradle, each with sources that need what it declares. */
 class GradlePageTest {
 
-    private static final Path REPOSITORY = Path.of("../../../../..");
-    private static final Path MANUAL = REPOSITORY.resolve("src/site");
-    private static final Path PROJECTS = REPOSITORY.resolve("src/it/projects");
+    private static final Path PROJECTS = Repository.path("src/it/projects");
 
     @TempDir
     private static Path home;
@@ -36,16 +35,8 @@ class GradlePageTest {
         return new GradleProject(folder, home);
     }
 
-    static List<String> buildFiles() throws IOException {
-        return blocks("kotlin", MANUAL.resolve("gradle.md"));
-    }
-
-    private static List<String> blocks(String language, Path page) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(page))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    static List<String> buildFiles() {
+        return Page.read("gradle.md").blocks("kotlin");
     }
 
     private void copy(Path from, Path to) throws IOException {
@@ -97,15 +88,15 @@ class GradlePageTest {
 
     @Test
     void ownMessages() throws IOException {
-        Path page = MANUAL.resolve("messages.md");
+        Page page = Page.read("messages.md");
         Path source = folder.resolve("src/main/java/Greeting.java");
         Files.createDirectories(source.getParent());
-        Files.writeString(source, blocks("java", page).get(0));
+        Files.writeString(source, page.blocks("java").get(0));
         GradleProject project = project(1);
 
         project.compile("compileJava");
 
-        assertEquals(blocks("text", page).get(0), project.run("main", "Greeting"));
+        assertEquals(page.blocks("text").get(0) + "\n", project.run("main", "Greeting"));
         assertTrue(Files.readString(folder.resolve("wire.lock")).contains("GreetRequest: request 1000, versions 0-1"));
     }
 

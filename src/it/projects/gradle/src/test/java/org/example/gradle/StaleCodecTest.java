@@ -51,7 +51,7 @@ class StaleCodecTest {
     private Path folder;
 
     /** Returns every task on the page that runs the processor, with its build file. */
-    static Stream<Arguments> tasks() throws IOException {
+    static Stream<Arguments> tasks() {
         List<String> files = GradlePageTest.buildFiles();
         return Stream.concat(
                 files.stream()
@@ -66,7 +66,7 @@ class StaleCodecTest {
     @MethodSource("tasks")
     void swapAndChangedDefaultRerunTheProcessor(String task, String sourceSet, String buildFile) throws IOException {
         Files.writeString(
-                folder.resolve("build.gradle"), buildFile + "dependencies { implementation(files('model')) }");
+                folder.resolve("build.gradle"), buildFile + "\ndependencies { implementation(files('model')) }");
         Files.createDirectories(folder.resolve("src/main/schemas"));
         Path sources = Files.createDirectories(folder.resolve("src/" + sourceSet + "/java/shop"));
         Files.writeString(sources.resolve("Paid.java"), MESSAGE);
