@@ -3,7 +3,7 @@ package dev.wirecord.conversation;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FieldWalk;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.plan.Selector;
 import dev.wirecord.plan.StructPlan;
@@ -27,7 +27,7 @@ final class AddressWalk extends FieldWalk<AddressWalk.Endpoint> {
 
     private final UnaryOperator<BrokerAddress> replacement;
 
-    private AddressWalk(FrameInput in, UnaryOperator<BrokerAddress> replacement) {
+    private AddressWalk(FrameCursor in, UnaryOperator<BrokerAddress> replacement) {
         super(in);
         this.replacement = replacement;
     }
@@ -61,7 +61,7 @@ final class AddressWalk extends FieldWalk<AddressWalk.Endpoint> {
     protected boolean visit(Endpoint endpoint, FieldPlan field, int structStart) {
         int hostStart = in.position();
         String host = field.readString(in);
-        FrameInput portInput = endpoint.struct.find(in, structStart, endpoint.port);
+        FrameCursor portInput = endpoint.struct.find(in, structStart, endpoint.port);
         if (host == null || host.isEmpty() || portInput == null) {
             return true;
         }
@@ -71,7 +71,7 @@ final class AddressWalk extends FieldWalk<AddressWalk.Endpoint> {
         if (port <= 0) {
             return true;
         }
-        FrameInput nodeId = endpoint.struct.find(in, structStart, endpoint.nodeId);
+        FrameCursor nodeId = endpoint.struct.find(in, structStart, endpoint.nodeId);
         BrokerAddress own = new BrokerAddress(nodeId == null ? -1 : nodeId.readInt32(), host, port);
         BrokerAddress other = replacement.apply(own);
         if (isUint16 && (other.port() < 0 || other.port() > MAX_UINT16)) {

@@ -1,7 +1,7 @@
 package dev.wirecord.entity;
 
 import dev.wirecord.error.MalformedMessageException;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
@@ -42,7 +42,7 @@ final class ConsumerProtocol {
     private ConsumerProtocol() {}
 
     /** Reads the version prefix and returns the plan for what follows. */
-    static MessagePlan readVersion(FrameInput in, boolean isSubscription) {
+    static MessagePlan readVersion(FrameCursor in, boolean isSubscription) {
         short version = in.readInt16();
         if (version < 0) {
             throw in.malformed("consumer protocol version must not be negative, but was " + version);
@@ -54,8 +54,8 @@ final class ConsumerProtocol {
      * Returns whether bytes of an undeclared protocol type begin like an assignment. Kafka cannot read topics from
      * bytes that fail this check.
      */
-    static boolean isAssignment(FrameInput bytes) {
-        FrameInput in = bytes.at(bytes.position());
+    static boolean isAssignment(FrameCursor bytes) {
+        FrameCursor in = bytes.at(bytes.position());
         try {
             readVersion(in, false).body().fields().get(0).skip(in);
             return true;

@@ -1,7 +1,7 @@
 package dev.wirecord.entity;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.schema.EntityType;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** Notes where a request has entities that a policy denies, and leaves them unchanged. */
 final class Denials implements EntityHandler {
 
-    private final FrameInput in;
+    private final FrameCursor in;
     private final Function<Entity, KafkaError> policy;
 
     /** By the position after the entity's field. */
     private final NavigableMap<Integer, KafkaError> errors = new TreeMap<>();
 
-    Denials(FrameInput in, Function<Entity, KafkaError> policy) {
+    Denials(FrameCursor in, Function<Entity, KafkaError> policy) {
         this.in = in;
         this.policy = policy;
     }

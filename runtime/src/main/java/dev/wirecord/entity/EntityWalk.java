@@ -3,7 +3,7 @@ package dev.wirecord.entity;
 import dev.wirecord.plan.EntityField.Role;
 import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FieldWalk;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.schema.EntityType;
 import java.nio.ByteBuffer;
@@ -26,7 +26,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
     /** The field whose entity was dropped last, for the error if it is in no list. */
     private String droppedPath = "";
 
-    EntityWalk(MessagePlan plan, FrameInput in, RequestContext context, EntityHandler handler) {
+    EntityWalk(MessagePlan plan, FrameCursor in, RequestContext context, EntityHandler handler) {
         super(in);
         this.plan = plan;
         this.handler = handler;
@@ -82,7 +82,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
     private boolean visitName(EntitySite site, FieldPlan field, int structStart) {
         int start = in.position();
         String name = field.readString(in);
-        FrameInput id = site.struct().find(in, structStart, site.qualifier());
+        FrameCursor id = site.struct().find(in, structStart, site.qualifier());
         return mapName(start, field, site.type(), name, id == null ? null : nonZero(id.readUuid()));
     }
 
@@ -119,7 +119,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
 
     private boolean visitConfigValue(EntitySite site, FieldPlan field, int structStart) {
         FieldPlan nameField = site.qualifier();
-        FrameInput name = site.struct().find(in, structStart, nameField);
+        FrameCursor name = site.struct().find(in, structStart, nameField);
         if (nameField == null || name == null || !DEAD_LETTER_QUEUE_CONFIG.equals(nameField.readString(name))) {
             field.skip(in);
             return true;
@@ -192,7 +192,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
 
     /** Reads an int8 field of the current struct, or returns a default if this version lacks it. */
     private int readCode(EntitySite site, int structStart, @Nullable FieldPlan field, int absent) {
-        FrameInput code = site.struct().find(in, structStart, field);
+        FrameCursor code = site.struct().find(in, structStart, field);
         return code == null ? absent : code.readInt8();
     }
 

@@ -16,7 +16,7 @@ import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.plan.ArrayBounds;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.rejection.RequiredValues;
 import dev.wirecord.schema.MessageSchema;
@@ -79,7 +79,7 @@ public final class PartialRejection {
         ByteBuffer frame = request.slice();
         RequestId id = RequestId.peek(frame);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
-        FrameInput in = plan.openFrame(frame);
+        FrameCursor in = plan.openFrame(frame);
         int start = in.position();
         Denials denials = new Denials(in, policy);
         new EntityWalk(plan, in, RequestContext.NONE, denials).run();

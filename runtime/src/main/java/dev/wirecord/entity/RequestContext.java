@@ -5,7 +5,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.plan.FieldPlan;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +28,10 @@ record RequestContext(int keyType, @Nullable String protocolType) {
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
         FieldPlan field = plan.body().field(isJoinGroup ? "ProtocolType" : "KeyType");
         try {
-            FrameInput in = new FrameInput(request);
+            FrameCursor in = new FrameCursor(request);
             in.skip(Integer.BYTES);
             plan.skipHeader(in);
-            FrameInput value = plan.body().find(in, in.position(), field);
+            FrameCursor value = plan.body().find(in, in.position(), field);
             if (field == null || value == null) {
                 return NONE;
             }

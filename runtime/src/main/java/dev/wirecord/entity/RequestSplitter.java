@@ -4,7 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.SplitStruct.SplitArray;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.plan.ArrayBounds;
-import dev.wirecord.plan.FrameInput;
+import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.plan.StructPlan;
 import dev.wirecord.rejection.ErrorMarker;
@@ -37,13 +37,13 @@ final class RequestSplitter {
     /** An array of the request whose elements can fail separately. */
     private record Slot(String name, ArrayBounds bounds, FieldSchema responseField) {}
 
-    private final FrameInput frame;
+    private final FrameCursor frame;
     private final Denials denials;
     private final ErrorPlaces places;
     private final NamedParts parts;
     private final int version;
 
-    RequestSplitter(MessagePlan request, FrameInput frame, Denials denials) {
+    RequestSplitter(MessagePlan request, FrameCursor frame, Denials denials) {
         this.frame = frame;
         this.denials = denials;
         this.version = request.version();

@@ -18,9 +18,9 @@ public final class ArrayBounds {
      *
      * @return null unless the struct has such an array with at least one element
      */
-    public static @Nullable ArrayBounds find(FrameInput frame, int structStart, StructPlan struct, String name) {
+    public static @Nullable ArrayBounds find(FrameCursor frame, int structStart, StructPlan struct, String name) {
         FieldPlan field = struct.field(name);
-        FrameInput in = struct.find(frame, structStart, field);
+        FrameCursor in = struct.find(frame, structStart, field);
         int count = field == null || in == null || !field.isArray ? 0 : field.readCount(in);
         if (field == null || in == null || count <= 0) {
             return null;

@@ -64,7 +64,7 @@ public final class FieldPlan {
     }
 
     /** Skips the whole field. */
-    public void skip(FrameInput in) {
+    public void skip(FrameCursor in) {
         int count = isArray ? Math.max(readCount(in), 0) : struct == null || readPresence(in) ? 1 : 0;
         if (struct != null) {
             struct.whole.skip(in, count);
@@ -80,13 +80,13 @@ public final class FieldPlan {
     }
 
     /** Reads a string value. */
-    public @Nullable String readString(FrameInput in) {
+    public @Nullable String readString(FrameCursor in) {
         int length = readLength(in);
         return length < 0 ? null : in.readUtf8(length);
     }
 
     /** Reads the length of a string, bytes or records value, which is -1 for null. */
-    public int readLength(FrameInput in) {
+    public int readLength(FrameCursor in) {
         int length = isCompact ? in.readVarint() - 1 : isString ? in.readInt16() : in.readInt32();
         if (length < (isNullable && !isArray ? -1 : 0) || (isString && length > Short.MAX_VALUE)) {
             throw invalid(in, "length", length);
@@ -95,7 +95,7 @@ public final class FieldPlan {
     }
 
     /** Reads the element count of an array, which is -1 for null. */
-    int readCount(FrameInput in) {
+    int readCount(FrameCursor in) {
         int count = isCompact ? in.readVarint() - 1 : in.readInt32();
         if (count < (isNullable ? -1 : 0) || (count > in.remaining() && !allowsEmptyElements(count))) {
             throw invalid(in, "element count", count);
@@ -108,7 +108,7 @@ public final class FieldPlan {
     }
 
     /** Reads the null marker of a struct, if it has one, and returns whether the struct follows. */
-    boolean readPresence(FrameInput in) {
+    boolean readPresence(FrameCursor in) {
         if (!isNullable) {
             return true;
         }
@@ -119,7 +119,7 @@ public final class FieldPlan {
         return marker == 1;
     }
 
-    private MalformedMessageException invalid(FrameInput in, String what, int value) {
+    private MalformedMessageException invalid(FrameCursor in, String what, int value) {
         return in.malformed(path + " has the invalid " + what + " " + value);
     }
 }

@@ -58,7 +58,7 @@ final class FieldRun {
         this.includesTagSection = includesTagSection;
     }
 
-    void skip(FrameInput in) {
+    void skip(FrameCursor in) {
         if (hops.length == 0 && !includesTagSection) {
             in.skip(lastGap);
         } else {
@@ -67,7 +67,7 @@ final class FieldRun {
     }
 
     /** Skips the run a number of times, as in an array of structs. */
-    void skip(FrameInput in, int times) {
+    void skip(FrameCursor in, int times) {
         int limit = in.limit();
         // This may pass the limit. Every read checks it first, and seek reports it.
         int at = in.position();

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class FieldWalk<R> {
 
-    protected final FrameInput in;
+    protected final FrameCursor in;
     protected final Splices splices = new Splices();
 
-    protected FieldWalk(FrameInput in) {
+    protected FieldWalk(FrameCursor in) {
         this.in = in;
     }
 

@@ -66,8 +66,8 @@ public final class MessagePlan {
     }
 
     /** Returns a cursor at the body of a complete frame, after checking its size prefix. */
-    public FrameInput openFrame(ByteBuffer frame) {
-        FrameInput in = new FrameInput(frame);
+    public FrameCursor openFrame(ByteBuffer frame) {
+        FrameCursor in = new FrameCursor(frame);
         int size = in.readInt32();
         if (size != in.remaining()) {
             throw in.malformed("size prefix must be " + in.remaining() + ", but was " + size);
@@ -77,7 +77,7 @@ public final class MessagePlan {
     }
 
     /** Skips the request or response header that follows the size prefix. */
-    public void skipHeader(FrameInput in) {
+    public void skipHeader(FrameCursor in) {
         boolean hasTagSection;
         if (schema.type() == MessageType.REQUEST) {
             int headerVersion = HeaderVersions.request(schema.apiKey(), version, schema.flexible());

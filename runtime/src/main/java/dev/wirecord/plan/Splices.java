@@ -91,7 +91,7 @@ public final class Splices {
     }
 
     /** Returns the new frame in one buffer. */
-    public ByteBuffer copy(FrameInput in) {
+    public ByteBuffer copy(FrameCursor in) {
         return assemble(in, Integer.MAX_VALUE)[0];
     }
 
@@ -99,13 +99,13 @@ public final class Splices {
      * Returns the new frame for a gathering write. If the walk saw a long payload, long unchanged ranges stay views of
      * the frame.
      */
-    public ByteBuffer[] gather(FrameInput in) {
+    public ByteBuffer[] gather(FrameCursor in) {
         return isEmpty()
                 ? new ByteBuffer[] {in.view(0, in.limit())}
-                : assemble(in, in.hasLongPayload() ? FrameInput.LONG_PAYLOAD : Integer.MAX_VALUE);
+                : assemble(in, in.hasLongPayload() ? FrameCursor.LONG_PAYLOAD : Integer.MAX_VALUE);
     }
 
-    private ByteBuffer[] assemble(FrameInput in, int minViewSize) {
+    private ByteBuffer[] assemble(FrameCursor in, int minViewSize) {
         int frameSize = in.limit();
         replaceInt(0, Integer.BYTES, Math.addExact(frameSize - Integer.BYTES, growthFrom(0)));
         // An empty splice at the end makes the last unchanged range like the others.

@@ -73,11 +73,11 @@ public final class StructPlan {
      * @param start the position of the struct's first byte
      * @return null if the field is null, or is tagged and absent
      */
-    public @Nullable FrameInput find(FrameInput frame, int start, @Nullable FieldPlan field) {
+    public @Nullable FrameCursor find(FrameCursor frame, int start, @Nullable FieldPlan field) {
         if (field == null) {
             return null;
         }
-        FrameInput in = frame.at(start);
+        FrameCursor in = frame.at(start);
         if (field.index != FieldPlan.TAGGED) {
             before[field.index].skip(in);
             return in;
@@ -94,7 +94,7 @@ public final class StructPlan {
         return null;
     }
 
-    void skipTagSection(FrameInput in) {
+    void skipTagSection(FrameCursor in) {
         int count = in.readVarint();
         for (int i = 0, tag = -1; i < count; i++) {
             tag = readTag(in, tag);
@@ -109,7 +109,7 @@ public final class StructPlan {
     }
 
     /** Reads a tag. Kafka accepts duplicates and lets the last one win, which could hide a value from a filter. */
-    static int readTag(FrameInput in, int previous) {
+    static int readTag(FrameCursor in, int previous) {
         int tag = in.readVarint();
         if (tag <= previous) {
             throw in.malformed("tags must be in ascending order, but " + tag + " follows " + previous);
@@ -118,14 +118,14 @@ public final class StructPlan {
     }
 
     /** Rejects a tag size that is too large. Kafka ignores the size of a known tag and would parse the excess. */
-    static void requireEndOfTag(FrameInput in, FieldPlan field) {
+    static void requireEndOfTag(FrameCursor in, FieldPlan field) {
         if (in.remaining() != 0) {
             throw in.malformed("tagged field " + field.path() + " is shorter than its declared size");
         }
     }
 
     /** Returns the field with a tag, or null if the tag is unknown. */
-    @Nullable FieldPlan taggedField(FrameInput in, int tag) {
+    @Nullable FieldPlan taggedField(FrameCursor in, int tag) {
         for (int i = 0; i < tagged.size(); i++) {
             if (tagged.get(i).schema.tag() == tag) {
                 return tagged.get(i);

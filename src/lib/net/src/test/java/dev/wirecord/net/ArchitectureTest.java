@@ -85,7 +85,8 @@ class ArchitectureTest {
     void thePipelineUsesNoSockets() {
         assertFalse(Objects.requireNonNull(arrows().get("dev.wirecord.net.internal.server"))
                 .contains("dev.wirecord.net.internal.transport"));
-        for (String name : List.of("Handler", "Request", "Response", "ClientSession", "RuleChain", "ResponseQueue")) {
+        for (String name : List.of(
+                "Handler", "PipelineRequest", "PipelineResponse", "ClientSession", "RuleChain", "ResponseQueue")) {
             String source = JavaSource.read(DIRECTORY.resolve("internal/dispatch/" + name + ".java"))
                     .text();
             assertFalse(source.contains(".transport."), name);

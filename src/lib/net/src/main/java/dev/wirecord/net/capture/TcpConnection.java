@@ -26,7 +26,7 @@ final class TcpConnection {
     private final EventQueue events;
 
     /** Null once the connection has finished. It then stays in the table to absorb late duplicates. */
-    private @Nullable KafkaConnection kafka;
+    private @Nullable ConnectionDecoder kafka;
 
     private boolean wasKafka;
     private boolean hasTimer;
@@ -49,7 +49,7 @@ final class TcpConnection {
         this.endpoints = new TcpEndpoint[] {first.source(), first.destination()};
         this.events = events;
         this.lastTime = first.time();
-        this.kafka = new KafkaConnection(this, checks, events);
+        this.kafka = new ConnectionDecoder(this, checks, events);
     }
 
     TcpEndpoint endpoint(int side) {
@@ -130,7 +130,7 @@ final class TcpConnection {
         advance(kafka, now);
     }
 
-    private void handshake(KafkaConnection receiver, int side, TcpSegment segment, CaptureTime now) {
+    private void handshake(ConnectionDecoder receiver, int side, TcpSegment segment, CaptureTime now) {
         boolean isConnect = segment.has(TcpSegment.SYN) && !segment.has(TcpSegment.ACK);
         if (isConnect && !directions[0].isSeen()) {
             connectTime = segment.time();
@@ -192,7 +192,7 @@ final class TcpConnection {
         return reset != null || (directions[0].hasEnd() && directions[1].hasEnd());
     }
 
-    private void advance(KafkaConnection receiver, CaptureTime now) {
+    private void advance(ConnectionDecoder receiver, CaptureTime now) {
         deliver(receiver, now, false);
         if (isClosed()) {
             // A reset without an acknowledgment number does not show whether the peer's last packets are still to come.
@@ -204,7 +204,7 @@ final class TcpConnection {
         }
     }
 
-    private void deliver(KafkaConnection receiver, CaptureTime now, boolean isFinal) {
+    private void deliver(ConnectionDecoder receiver, CaptureTime now, boolean isFinal) {
         while (queuedBytes() > 0) {
             int first = Math.max(receiver.client(), 0);
             Chunk ours = inSequence(first);
@@ -233,7 +233,7 @@ final class TcpConnection {
     }
 
     /** Gives up on the bytes that a side is waiting for if their time is up, and returns whether it did. */
-    private boolean skipGap(KafkaConnection receiver, int side, CaptureTime now, boolean isFinal) {
+    private boolean skipGap(ConnectionDecoder receiver, int side, CaptureTime now, boolean isFinal) {
         TcpDirection direction = directions[side];
         Chunk witness = direction.peek();
         long end = witness == null ? Long.MAX_VALUE : witness.offset();
@@ -255,7 +255,7 @@ final class TcpConnection {
         return true;
     }
 
-    private void skip(KafkaConnection receiver, int side, long end, Instant time, CaptureTime now) {
+    private void skip(ConnectionDecoder receiver, int side, long end, Instant time, CaptureTime now) {
         TcpDirection direction = directions[side];
         long start = direction.next();
         direction.skipTo(end);
@@ -274,7 +274,7 @@ final class TcpConnection {
      * @param outcome their outcome if neither side closed the connection
      */
     void finish(Kind outcome, CaptureTime now) {
-        KafkaConnection receiver = kafka;
+        ConnectionDecoder receiver = kafka;
         if (receiver == null) {
             return;
         }

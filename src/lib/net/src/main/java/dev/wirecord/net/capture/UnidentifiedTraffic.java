@@ -60,7 +60,7 @@ final class UnidentifiedTraffic {
         boolean isOneWay = !tcp.direction(client).isSeen();
         Kind kind = hasTlsRecord ? Kind.TLS : isOneWay ? Kind.RESPONSES_ONLY : Kind.AMBIGUOUS_START;
         String detail = hasTlsRecord
-                ? KafkaConnection.TLS_DETAIL
+                ? ConnectionDecoder.TLS_DETAIL
                 : (isOneWay ? "only responses were captured: " : "ambiguous start, no request found: ") + capturedBytes
                         + " bytes skipped";
         TcpEndpoint broker = tcp.endpoint(1 - client);

@@ -51,7 +51,7 @@ final class Literals {
     }
 
     private static int size(int size) throws IOException {
-        if (size > FrameInput.LARGEST_BLOCK) {
+        if (size > ZstdDecoder.LARGEST_BLOCK) {
             throw ZstdErrors.corrupt();
         }
         return size;

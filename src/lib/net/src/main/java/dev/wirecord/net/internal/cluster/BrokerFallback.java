@@ -8,8 +8,8 @@ import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.Feature;
@@ -100,7 +100,7 @@ final class BrokerFallback implements Fallback {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         if (!serves(request.id().apiKey())) {
             return Fallback.NONE.handle(request);
         }
@@ -113,7 +113,7 @@ final class BrokerFallback implements Fallback {
             return (replaced.contains(apiKey)
                             ? handleReplaced(apiKey, decoded.body(), context)
                             : apis.handle(decoded.body(), context).orElseThrow())
-                    .thenApply(Response.Body::new);
+                    .thenApply(PipelineResponse.Body::new);
         } catch (ApiErrorException e) {
             LOG.log(Level.DEBUG, "Rejected " + request, e);
             return dispatcher.responses().error(request, e.error()).now();

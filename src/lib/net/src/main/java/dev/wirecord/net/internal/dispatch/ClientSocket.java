@@ -128,7 +128,7 @@ public final class ClientSocket {
     }
 
     private void dispatch(FrameInput frames, Handler pipeline) throws IOException {
-        Request request = new Request(
+        PipelineRequest request = new PipelineRequest(
                 conversation.request(frames.whole()),
                 session,
                 dispatcher.responses().frames());
@@ -147,7 +147,7 @@ public final class ClientSocket {
             if (!(e instanceof IOException) || e instanceof ProtocolException) {
                 request.markFailed(Outcome.FAILED);
             }
-            responder.respond(request, Response.close().now());
+            responder.respond(request, PipelineResponse.close().now());
             throw e;
         } finally {
             session.setBusy(false);
@@ -240,7 +240,7 @@ public final class ClientSocket {
     }
 
     /** Waits until the response to a request has been written, and returns false if no more responses are sent. */
-    public boolean awaitSent(Request request) {
+    public boolean awaitSent(PipelineRequest request) {
         return queue.awaitSent(request);
     }
 }

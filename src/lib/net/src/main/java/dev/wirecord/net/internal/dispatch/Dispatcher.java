@@ -98,13 +98,13 @@ public final class Dispatcher {
     }
 
     /** Ends a request for the log, and for the metrics unless its response has been reported. */
-    void finish(Request request) {
+    void finish(PipelineRequest request) {
         metrics.report(request, 0, Outcome.DISCONNECTED);
         log.finish(request.exchange());
     }
 
     /** Counts an exchange whose request or response cannot be decoded, once. */
-    public void countUndecoded(Request request, @Nullable KafkaCodecException reason) {
+    public void countUndecoded(PipelineRequest request, @Nullable KafkaCodecException reason) {
         if (request.markUndecodable()) {
             undecoded.incrementAndGet();
             LOG.log(Level.DEBUG, () -> "Cannot decode " + request + " or its response", reason);

@@ -46,7 +46,7 @@ final class FetchErrorInjector {
     }
 
     /** Notes a request of the client, and returns its partitions if it is one of Kafka's own fetch requests. */
-    Optional<SessionPartitions> track(Request request) {
+    Optional<SessionPartitions> track(PipelineRequest request) {
         int api = request.id().apiKey();
         if (request.exchange().isToken() || (api != ApiKeys.FETCH && api != ApiKeys.SHARE_FETCH)) {
             return Optional.empty();
@@ -103,8 +103,9 @@ final class FetchErrorInjector {
     }
 
     /** Fails some topics of a request; empty if it is not one of Kafka's own fetch requests. */
-    Optional<CompletionStage<Response>> failTopics(
-            Request request, InjectedError<?> injected, RequestEntities entities, Handler next) throws IOException {
+    Optional<CompletionStage<PipelineResponse>> failTopics(
+            PipelineRequest request, InjectedError<?> injected, RequestEntities entities, Handler next)
+            throws IOException {
         Predicate<TopicKey> fails = topic -> injected.topics().contains(entities.nameOf(topic));
         Object body = request.decode().body();
         if (body instanceof FetchRequest) {
@@ -117,7 +118,7 @@ final class FetchErrorInjector {
         if (body instanceof ShareFetchRequest fetch) {
             FailedFetchTopics failed = new FailedFetchTopics(select(shareSession, fails), injected.error());
             request.requireWholeResponse();
-            Request forwarded = request;
+            PipelineRequest forwarded = request;
             if (!injected.isAfterHandling()) {
                 failing.addAll(failed.partitions().keySet());
                 suspended.addAll(failing);
@@ -131,7 +132,7 @@ final class FetchErrorInjector {
     }
 
     /** Returns the request for the broker, with the suspended topics that no longer fail. */
-    Request resume(Request request) {
+    PipelineRequest resume(PipelineRequest request) {
         if (suspended.size() == failing.size()
                 || request.id().apiKey() != ApiKeys.SHARE_FETCH
                 || !(request.decode().body() instanceof ShareFetchRequest fetch)) {

@@ -3,7 +3,9 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.net.filter.FilterCall;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.Request;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.filter.Response;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +47,7 @@ public final class FilterStage implements Handler {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         session.principal().ifPresent(filters::setPrincipal);
         FilterCall call = filters.handle(request.exchange().frame(), outgoing -> forward(request, outgoing));
         // Like every stage, it returns only when the request has been passed on, which authentication and closing rely
@@ -60,10 +62,12 @@ public final class FilterStage implements Handler {
                 request.markFailed(call.outcome());
             }
             if (response.hasBody()) {
-                return new Response.Frame(join(response.buffers()));
+                return new PipelineResponse.Frame(join(response.buffers()));
             }
             // Closing during a drain would lose the requests with acks=0 that follow.
-            return response.isDisconnect() && !session.isDraining() ? Response.close() : Response.none();
+            return response.isDisconnect() && !session.isDraining()
+                    ? PipelineResponse.close()
+                    : PipelineResponse.none();
         });
     }
 
@@ -79,31 +83,30 @@ public final class FilterStage implements Handler {
         }
     }
 
-    private CompletionStage<dev.wirecord.net.filter.Response> forward(
-            Request origin, dev.wirecord.net.filter.Request outgoing) {
-        Request request = origin.derive(join(outgoing.buffers()));
-        CompletableFuture<CompletionStage<Response>> handled = new CompletableFuture<>();
+    private CompletionStage<Response> forward(PipelineRequest origin, Request outgoing) {
+        PipelineRequest request = origin.derive(join(outgoing.buffers()));
+        CompletableFuture<CompletionStage<PipelineResponse>> handled = new CompletableFuture<>();
         nextCalls.execute(() -> handled.complete(handleNext(request)));
         return handled.thenCompose(stage -> stage).thenApply(response -> {
-            if (response instanceof Response.Close) {
+            if (response instanceof PipelineResponse.Close) {
                 // A filter may still respond, but the connection must not outlive the one to its broker.
                 origin.markLast();
             } else if (!outgoing.expectsResponse()) {
-                return dev.wirecord.net.filter.Response.none();
+                return Response.none();
             }
             // The fragment of a Close is dropped, because no filter could have seen it.
-            return dispatcher.responses().encode(request, response) instanceof Response.Frame frame
+            return dispatcher.responses().encode(request, response) instanceof PipelineResponse.Frame frame
                     ? outgoing.responseFrom(frame.bytes())
-                    : dev.wirecord.net.filter.Response.disconnect();
+                    : Response.disconnect();
         });
     }
 
-    private CompletionStage<Response> handleNext(Request request) {
+    private CompletionStage<PipelineResponse> handleNext(PipelineRequest request) {
         try {
             return next.handle(request);
         } catch (IOException | RuntimeException | Error e) {
             closeReason = e;
-            return Response.close().now();
+            return PipelineResponse.close().now();
         }
     }
 

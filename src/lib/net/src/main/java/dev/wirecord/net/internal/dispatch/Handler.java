@@ -16,7 +16,7 @@ public interface Handler {
      * @return the response; if the stage fails, the client gets UNKNOWN_SERVER_ERROR
      * @throws IOException to close the connection after the earlier responses, as any other exception does
      */
-    CompletionStage<Response> handle(Request request) throws IOException;
+    CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException;
 
     /** Returns whether the client has yet to authenticate, until which its frames must be small. */
     default boolean awaitsAuthentication() {

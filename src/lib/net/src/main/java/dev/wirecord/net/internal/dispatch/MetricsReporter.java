@@ -24,7 +24,7 @@ final class MetricsReporter {
      *
      * @param outcome applies unless a stage has noted a failure
      */
-    void report(Request request, int responseBytes, Outcome outcome) {
+    void report(PipelineRequest request, int responseBytes, Outcome outcome) {
         if (listeners.isEmpty() || !request.markReported()) {
             return;
         }

@@ -40,7 +40,7 @@ final class PartialFailure implements EntityMapper {
     }
 
     /** Returns the response; empty if the request has to fail as a whole. */
-    Optional<CompletionStage<Response>> apply(Request request, Handler next) throws IOException {
+    Optional<CompletionStage<PipelineResponse>> apply(PipelineRequest request, Handler next) throws IOException {
         ByteBuffer frame = request.exchange().frame();
         PartialRejection rejection =
                 PartialRejection.of(dispatcher.registry(), frame, this::errorOf).orElse(null);
@@ -51,8 +51,10 @@ final class PartialFailure implements EntityMapper {
         Optional<ByteBuffer> remaining = rejection.remainingRequest();
         request.requireWholeResponse();
         if (remaining.isEmpty()) {
-            Response local =
-                    rejection.response().<Response>map(Response.Frame::new).orElse(Response.close());
+            PipelineResponse local = rejection
+                    .response()
+                    .<PipelineResponse>map(PipelineResponse.Frame::new)
+                    .orElse(PipelineResponse.close());
             return Optional.of(
                     injected.isAfterHandling() ? next.handle(request).thenApply(local::replace) : local.now());
         }
@@ -88,17 +90,17 @@ final class PartialFailure implements EntityMapper {
                 .build();
     }
 
-    private CompletionStage<Response> forward(Request request, Handler next, UnaryOperator<ByteBuffer> addErrors)
-            throws IOException {
+    private CompletionStage<PipelineResponse> forward(
+            PipelineRequest request, Handler next, UnaryOperator<ByteBuffer> addErrors) throws IOException {
         return next.handle(request).thenApply(response -> {
-            if (response instanceof Response.Close) {
+            if (response instanceof PipelineResponse.Close) {
                 return response;
             }
             // A producer with acks=0 can only learn of an error from the closed connection, as with a broker.
             return request.exchange().expectsResponse()
-                            && dispatcher.responses().encode(request, response) instanceof Response.Frame frame
-                    ? new Response.Frame(addErrors.apply(frame.bytes()))
-                    : Response.close();
+                            && dispatcher.responses().encode(request, response) instanceof PipelineResponse.Frame frame
+                    ? new PipelineResponse.Frame(addErrors.apply(frame.bytes()))
+                    : PipelineResponse.close();
         });
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the topics and groups of one request, when a rule first needs them. */
 final class RequestEntities implements RuleInput {
 
-    private final Request request;
+    private final PipelineRequest request;
     private final Entities entities;
     private final Optional<SessionPartitions> session;
     private final Function<Collection<UUID>, Map<UUID, String>> resolver;
@@ -34,7 +34,7 @@ final class RequestEntities implements RuleInput {
      * @param session the partitions of the request's fetch session, if it is a Fetch or ShareFetch
      */
     RequestEntities(
-            Request request,
+            PipelineRequest request,
             Entities entities,
             Optional<SessionPartitions> session,
             Function<Collection<UUID>, Map<UUID, String>> resolver) {

@@ -49,7 +49,7 @@ final class Responder {
     }
 
     /** Sends a response once it is complete and the earlier ones are sent. */
-    void respond(Request request, CompletionStage<Response> stage) {
+    void respond(PipelineRequest request, CompletionStage<PipelineResponse> stage) {
         var unused = stage.whenComplete((response, error) -> {
             try {
                 complete(
@@ -61,11 +61,13 @@ final class Responder {
         });
     }
 
-    private void complete(Request request, Response response) {
-        Response queued;
+    private void complete(PipelineRequest request, PipelineResponse response) {
+        PipelineResponse queued;
         if (!request.exchange().expectsResponse()) {
-            queued = response instanceof Response.Close ? response : Response.none();
-            dispatcher.metrics().report(request, 0, queued instanceof Response.Close ? DISCONNECTED : NO_RESPONSE);
+            queued = response instanceof PipelineResponse.Close ? response : PipelineResponse.none();
+            dispatcher
+                    .metrics()
+                    .report(request, 0, queued instanceof PipelineResponse.Close ? DISCONNECTED : NO_RESPONSE);
         } else {
             // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
             queued = queue.hasCapacityForResponse() ? encode(request, response) : response;
@@ -80,7 +82,7 @@ final class Responder {
         }
     }
 
-    private Response encode(Request request, Response response) {
+    private PipelineResponse encode(PipelineRequest request, PipelineResponse response) {
         ResponseFactory responses = dispatcher.responses();
         try {
             return responses.encode(request, response);
@@ -91,14 +93,14 @@ final class Responder {
 
     private void sendReady() {
         for (ResponseQueue.Ready ready = queue.next(); ready != null; ready = queue.next()) {
-            Request request = ready.request();
+            PipelineRequest request = ready.request();
             try {
-                Response response = encode(request, ready.response());
+                PipelineResponse response = encode(request, ready.response());
                 write(request.exchange(), response);
                 if (response.size() > 0) {
                     dispatcher.metrics().report(request, response.size(), RESPONDED);
                 }
-                if (response instanceof Response.Close || request.isLast()) {
+                if (response instanceof PipelineResponse.Close || request.isLast()) {
                     shutdown.run();
                 }
             } catch (IOException e) {
@@ -121,8 +123,8 @@ final class Responder {
     }
 
     /** Writes a response, and only then adds it to the exchange, which must not show one that was not sent. */
-    private void write(Exchange exchange, Response response) throws IOException {
-        if (response instanceof Response.Frame frame) {
+    private void write(Exchange exchange, PipelineResponse response) throws IOException {
+        if (response instanceof PipelineResponse.Frame frame) {
             if (exchange.id().apiKey() == ApiKeys.SASL_HANDSHAKE) {
                 // The response decides whether the client's next frame, which can arrive at once, is a raw token.
                 conversation.response(frame.bytes());
@@ -130,10 +132,10 @@ final class Responder {
             dispatcher.log().markSending(exchange);
             transport.write(frame.bytes());
             conversation.passed(exchange, Optional.of(frame.bytes()));
-        } else if (response instanceof Response.Streamed streamed) {
+        } else if (response instanceof PipelineResponse.Streamed streamed) {
             dispatcher.log().markSending(exchange);
             conversation.passed(exchange, streamed.source().writeTo(transport.out()));
-        } else if (response instanceof Response.Close close && close.fragment() != null) {
+        } else if (response instanceof PipelineResponse.Close close && close.fragment() != null) {
             transport.write(close.fragment());
         }
     }

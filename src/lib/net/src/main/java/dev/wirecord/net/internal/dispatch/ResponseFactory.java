@@ -36,31 +36,33 @@ public final class ResponseFactory {
     }
 
     /** Encodes one of Kafka's own response records, whatever the registry contains. */
-    public static Response builtIn(Request request, Object body) {
+    public static PipelineResponse builtIn(PipelineRequest request, Object body) {
         return encode(Catalog.FRAMES, request, header(request), body);
     }
 
-    /** Encodes a {@link Response.Body}, and returns any other response as it is. */
-    public Response encode(Request request, Response response) {
-        return response instanceof Response.Body record ? encode(request, header(request), record.body()) : response;
+    /** Encodes a {@link PipelineResponse.Body}, and returns any other response as it is. */
+    public PipelineResponse encode(PipelineRequest request, PipelineResponse response) {
+        return response instanceof PipelineResponse.Body record
+                ? encode(request, header(request), record.body())
+                : response;
     }
 
-    Response encode(Request request, ResponseHeader header, Object body) {
+    PipelineResponse encode(PipelineRequest request, ResponseHeader header, Object body) {
         return encode(frames, request, header, body);
     }
 
-    private static Response encode(Frames frames, Request request, ResponseHeader header, Object body) {
+    private static PipelineResponse encode(Frames frames, PipelineRequest request, ResponseHeader header, Object body) {
         ResponseFrame<?> frame = VersionLimits.toEncode(header, request.id().apiVersion(), body);
-        return new Response.Frame(
+        return new PipelineResponse.Frame(
                 ByteBuffer.wrap(frames.encodeResponse(request.id().apiKey(), frame.version(), header, frame.body())));
     }
 
-    private static ResponseHeader header(Request request) {
+    private static ResponseHeader header(PipelineRequest request) {
         return new ResponseHeader(request.id().correlationId());
     }
 
     /** Creates an error response, or closes the connection if no response can carry the error. */
-    public Response error(Request request, KafkaError error) {
+    public PipelineResponse error(PipelineRequest request, KafkaError error) {
         if (request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIn(
                     request,
@@ -68,46 +70,46 @@ public final class ResponseFactory {
         }
         try {
             return errors.create(request.decodeAgain(), request.id().apiVersion(), error)
-                    .<Response>map(Response.Body::new)
-                    .orElse(Response.close());
+                    .<PipelineResponse>map(PipelineResponse.Body::new)
+                    .orElse(PipelineResponse.close());
         } catch (KafkaCodecException e) {
             LOG.log(
                     Level.WARNING,
                     "Cannot respond to " + request + " with " + error + ", so its connection is closed",
                     e);
-            return Response.close();
+            return PipelineResponse.close();
         }
     }
 
     /** Logs the failure of a handler, and creates the response for it. */
-    Response failure(Request request, Throwable cause) {
+    PipelineResponse failure(PipelineRequest request, Throwable cause) {
         LOG.log(Level.WARNING, "Failed to handle " + request, cause);
         request.markFailed(Outcome.FAILED);
         return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
     }
 
     /** Puts an error into an existing response, or closes the connection if it has no place for one. */
-    Response mark(Request request, Response response, KafkaError error) {
+    PipelineResponse mark(PipelineRequest request, PipelineResponse response, KafkaError error) {
         return body(request, response)
                 .map(body -> errors.mark(body, request.id().apiVersion(), error)
-                        .<Response>map(Response.Body::new)
-                        .orElse(error == KafkaError.NONE ? response : Response.close()))
+                        .<PipelineResponse>map(PipelineResponse.Body::new)
+                        .orElse(error == KafkaError.NONE ? response : PipelineResponse.close()))
                 .orElse(response);
     }
 
     /** Changes the record of a response, if it has one. */
-    Response edit(Request request, Response response, UnaryOperator<Object> change) {
+    PipelineResponse edit(PipelineRequest request, PipelineResponse response, UnaryOperator<Object> change) {
         return body(request, response)
                 .map(change)
-                .<Response>map(Response.Body::new)
+                .<PipelineResponse>map(PipelineResponse.Body::new)
                 .orElse(response);
     }
 
-    private Optional<Object> body(Request request, Response response) {
-        if (response instanceof Response.Frame frame) {
+    private Optional<Object> body(PipelineRequest request, PipelineResponse response) {
+        if (response instanceof PipelineResponse.Frame frame) {
             return Optional.of(
                     request.exchange().response(frames, frame.bytes()).body());
         }
-        return response instanceof Response.Body record ? Optional.of(record.body()) : Optional.empty();
+        return response instanceof PipelineResponse.Body record ? Optional.of(record.body()) : Optional.empty();
     }
 }

@@ -18,19 +18,19 @@ final class ResponseQueue {
     private static final long MAX_RESPONSE_BYTES = 4L << 20;
 
     /** A response whose turn has come. */
-    record Ready(Request request, Response response) {}
+    record Ready(PipelineRequest request, PipelineResponse response) {}
 
     private final int maxInFlight;
 
     /** Requests with acks=0 are not in here, because no later response waits for them. */
-    private final Map<Request, Optional<Response>> due = new LinkedHashMap<>();
+    private final Map<PipelineRequest, Optional<PipelineResponse>> due = new LinkedHashMap<>();
 
     private int inFlight;
     private long requestBytes;
     private long responseBytes;
     private long released;
     private boolean hasSender;
-    private @Nullable Request sending;
+    private @Nullable PipelineRequest sending;
     private boolean acceptsRequests = true;
     private boolean isDiscarding;
 
@@ -57,7 +57,7 @@ final class ResponseQueue {
     }
 
     /** Adds a request, and returns false if it expects a response that would be discarded. */
-    synchronized boolean add(Request request) {
+    synchronized boolean add(PipelineRequest request) {
         if (isDiscarding) {
             return !request.exchange().expectsResponse();
         }
@@ -70,8 +70,8 @@ final class ResponseQueue {
     }
 
     /** Stores a response, and returns true if the caller has become the sender and must call {@link #next}. */
-    synchronized boolean complete(Request request, Response response) {
-        boolean isLast = response instanceof Response.Close || request.isLast();
+    synchronized boolean complete(PipelineRequest request, PipelineResponse response) {
+        boolean isLast = response instanceof PipelineResponse.Close || request.isLast();
         if (isLast) {
             rejectRequests();
         }
@@ -103,7 +103,7 @@ final class ResponseQueue {
         if (due.isEmpty()) {
             return null;
         }
-        Map.Entry<Request, Optional<Response>> oldest =
+        Map.Entry<PipelineRequest, Optional<PipelineResponse>> oldest =
                 due.entrySet().iterator().next();
         return oldest.getValue()
                 .map(response -> new Ready(oldest.getKey(), response))
@@ -118,19 +118,19 @@ final class ResponseQueue {
         release(ready.request());
     }
 
-    private void release(Request request) {
+    private void release(PipelineRequest request) {
         inFlight--;
         requestBytes -= request.exchange().frame().remaining();
         released++;
         notifyAll();
     }
 
-    private static int size(Response response) {
-        return response instanceof Response.Frame frame ? frame.bytes().remaining() : 0;
+    private static int size(PipelineResponse response) {
+        return response instanceof PipelineResponse.Frame frame ? frame.bytes().remaining() : 0;
     }
 
     /** Waits until the sender is done with the response to a request, and returns false if no more responses are sent. */
-    synchronized boolean awaitSent(Request request) {
+    synchronized boolean awaitSent(PipelineRequest request) {
         return Monitors.await(
                         this, () -> isDiscarding ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
                 && !isDiscarding;
@@ -148,7 +148,7 @@ final class ResponseQueue {
     }
 
     /** Returns the requests that are waiting for their responses, except the one that the sender has taken. */
-    synchronized List<Request> unsent() {
+    synchronized List<PipelineRequest> unsent() {
         return due.keySet().stream().filter(request -> !request.equals(sending)).toList();
     }
 

@@ -52,7 +52,7 @@ public final class RuleChain implements Handler {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         Optional<SessionPartitions> session = fetchErrors.track(request);
         Optional<KafkaError> owed = fetchErrors.owed(request.exchange());
         if (owed.isPresent()) {
@@ -82,12 +82,12 @@ public final class RuleChain implements Handler {
         return apply(request, entities, decisions);
     }
 
-    private CompletionStage<Response> forward(Request request) throws IOException {
+    private CompletionStage<PipelineResponse> forward(PipelineRequest request) throws IOException {
         return terminal.handle(fetchErrors.resume(request));
     }
 
-    private CompletionStage<Response> apply(
-            Request request, RequestEntities entities, Iterator<Decision<Object, Object>> decisions)
+    private CompletionStage<PipelineResponse> apply(
+            PipelineRequest request, RequestEntities entities, Iterator<Decision<Object, Object>> decisions)
             throws IOException {
         if (!decisions.hasNext()) {
             return forward(request);
@@ -123,18 +123,23 @@ public final class RuleChain implements Handler {
         return next.handle(request);
     }
 
-    private static CompletionStage<Response> answer(Request request, Action.Answer<Object, Object> action) {
+    private static CompletionStage<PipelineResponse> answer(
+            PipelineRequest request, Action.Answer<Object, Object> action) {
         try {
-            return action.answer().apply(request.decode().body()).thenApply(Response.Body::new);
+            return action.answer().apply(request.decode().body()).thenApply(PipelineResponse.Body::new);
         } catch (RuntimeException | Error e) { // such as a failed assertion in the rule
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletionStage<Response> inject(
-            Request request, InjectedError<?> injected, RequestEntities entities, Handler next, boolean hasOlderRule)
+    private CompletionStage<PipelineResponse> inject(
+            PipelineRequest request,
+            InjectedError<?> injected,
+            RequestEntities entities,
+            Handler next,
+            boolean hasOlderRule)
             throws IOException {
-        Optional<CompletionStage<Response>> partial = Optional.empty();
+        Optional<CompletionStage<PipelineResponse>> partial = Optional.empty();
         if (!injected.topics().isEmpty()) {
             partial = fetchErrors.failTopics(request, injected, entities, next);
         }
@@ -148,8 +153,8 @@ public final class RuleChain implements Handler {
                 : fail(request, entities, injected.error(), injected.isAfterHandling(), next, hasOlderRule);
     }
 
-    private CompletionStage<Response> fail(
-            Request request,
+    private CompletionStage<PipelineResponse> fail(
+            PipelineRequest request,
             RequestEntities entities,
             KafkaError error,
             boolean isAfterHandling,
@@ -161,31 +166,34 @@ public final class RuleChain implements Handler {
             // Clients ignore a Metadata response without brokers, so the error goes into the real one.
             return next.handle(request).thenApply(response -> responses.mark(request, response, error));
         }
-        Response failure = responses.error(request, fetchErrors.first(entities, error));
+        PipelineResponse failure = responses.error(request, fetchErrors.first(entities, error));
         return isAfterHandling ? next.handle(request).thenApply(failure::replace) : failure.now();
     }
 
-    private CompletionStage<Response> disconnect(Request request, Moment moment, Handler next) throws IOException {
+    private CompletionStage<PipelineResponse> disconnect(PipelineRequest request, Moment moment, Handler next)
+            throws IOException {
         request.markLast();
         if (moment == Moment.BEFORE_HANDLING) {
-            return Response.close().now();
+            return PipelineResponse.close().now();
         }
         request.requireWholeResponse();
         boolean sendsHalf = moment == Moment.INSIDE_ANSWER && request.exchange().expectsResponse();
         return next.handle(request).thenApply(response -> {
-            if (sendsHalf && responses.encode(request, response) instanceof Response.Frame frame) {
-                return new Response.Close(
+            if (sendsHalf && responses.encode(request, response) instanceof PipelineResponse.Frame frame) {
+                return new PipelineResponse.Close(
                         frame.bytes().slice().limit(frame.bytes().remaining() / 2));
             }
-            return Response.close();
+            return PipelineResponse.close();
         });
     }
 
-    private Response change(Request request, Response response, Action.Change<Object, Object> action) {
-        if (response instanceof Response.Body record) {
-            return new Response.Body(action.change().apply(request.decode().body(), record.body()));
+    private PipelineResponse change(
+            PipelineRequest request, PipelineResponse response, Action.Change<Object, Object> action) {
+        if (response instanceof PipelineResponse.Body record) {
+            return new PipelineResponse.Body(
+                    action.change().apply(request.decode().body(), record.body()));
         }
-        if (!(response instanceof Response.Frame frame)) {
+        if (!(response instanceof PipelineResponse.Frame frame)) {
             return response;
         }
         ResponseFrame<?> decoded;

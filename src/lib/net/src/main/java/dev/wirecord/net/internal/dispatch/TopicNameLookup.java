@@ -40,7 +40,7 @@ final class TopicNameLookup {
      *
      * @throws UncheckedIOException if the connection is closed meanwhile
      */
-    Map<UUID, String> resolve(Request origin, Collection<UUID> ids) {
+    Map<UUID, String> resolve(PipelineRequest origin, Collection<UUID> ids) {
         if (!broker.serves(ApiKeys.METADATA)) {
             return Map.of();
         }
@@ -55,7 +55,7 @@ final class TopicNameLookup {
         }
     }
 
-    private CompletionStage<MetadataResponse> send(Request origin, MetadataRequest byId) {
+    private CompletionStage<MetadataResponse> send(PipelineRequest origin, MetadataRequest byId) {
         // Kafka 2.8 and 3.0 delete topics by id but cannot look them up by id, so all topics are listed.
         boolean listsAll = origin.id().apiKey() == ApiKeys.DELETE_TOPICS;
         int version = listsAll ? METADATA_WITH_IDS : TopicNames.METADATA_VERSION;
@@ -66,10 +66,10 @@ final class TopicNameLookup {
                 version,
                 origin.id().correlationId(),
                 origin.decode().header().clientId());
-        Request request = origin.derive(ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header, body)));
+        PipelineRequest request = origin.derive(ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header, body)));
         try {
             return broker.handle(request)
-                    .thenApply(response -> responses.encode(request, response) instanceof Response.Frame frame
+                    .thenApply(response -> responses.encode(request, response) instanceof PipelineResponse.Frame frame
                             ? (MetadataResponse) request.exchange()
                                     .response(Catalog.FRAMES, frame.bytes())
                                     .body()

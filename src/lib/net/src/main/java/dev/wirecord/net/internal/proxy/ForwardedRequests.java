@@ -1,8 +1,8 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.RequestId;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -19,9 +19,9 @@ final class ForwardedRequests {
      *
      * @param isOldest false if the broker responds out of order
      */
-    record Match(Request request, CompletableFuture<Response> response, boolean isOldest) {}
+    record Match(PipelineRequest request, CompletableFuture<PipelineResponse> response, boolean isOldest) {}
 
-    private final Map<Request, CompletableFuture<Response>> pending = new LinkedHashMap<>();
+    private final Map<PipelineRequest, CompletableFuture<PipelineResponse>> pending = new LinkedHashMap<>();
 
     // Their ids are kept as a range, because a producer can send any number of these requests.
     private long acksZeroCount;
@@ -31,17 +31,17 @@ final class ForwardedRequests {
     private boolean isClosed;
 
     /** Registers a request before it is written, and returns its response. */
-    synchronized CompletionStage<Response> add(Request request) {
+    synchronized CompletionStage<PipelineResponse> add(PipelineRequest request) {
         if (isClosed) {
-            return Response.close().now();
+            return PipelineResponse.close().now();
         }
         if (!request.exchange().expectsResponse()) {
             acksZeroCount++;
             lowestAcksZeroId = Math.min(lowestAcksZeroId, request.id().correlationId());
             highestAcksZeroId = Math.max(highestAcksZeroId, request.id().correlationId());
-            return Response.none().now();
+            return PipelineResponse.none().now();
         }
-        CompletableFuture<Response> response = new CompletableFuture<>();
+        CompletableFuture<PipelineResponse> response = new CompletableFuture<>();
         pending.put(request, response);
         return response;
     }
@@ -55,8 +55,8 @@ final class ForwardedRequests {
      */
     synchronized @Nullable Match match(ByteBuffer head) throws ProtocolException {
         boolean isOldest = true;
-        for (Map.Entry<Request, CompletableFuture<Response>> each : pending.entrySet()) {
-            Request request = each.getKey();
+        for (Map.Entry<PipelineRequest, CompletableFuture<PipelineResponse>> each : pending.entrySet()) {
+            PipelineRequest request = each.getKey();
             if (request.exchange().isToken() || request.id().correlationId() == RequestId.peekResponse(head)) {
                 return new Match(request, each.getValue(), isOldest);
             }
@@ -70,7 +70,7 @@ final class ForwardedRequests {
         throw new ProtocolException("a response matches no in-flight request");
     }
 
-    synchronized void remove(Request request) {
+    synchronized void remove(PipelineRequest request) {
         pending.remove(request);
     }
 
@@ -80,17 +80,17 @@ final class ForwardedRequests {
 
     /** Returns whether a client's acks=0 request was forwarded, and no response has confirmed its arrival. */
     synchronized boolean hasAcksZero() {
-        return acksZeroCount > 0 || pending.keySet().stream().anyMatch(Request::servesAcksZero);
+        return acksZeroCount > 0 || pending.keySet().stream().anyMatch(PipelineRequest::servesAcksZero);
     }
 
     /** Makes all pending and later requests close the client's connection. */
     void close() {
-        List<CompletableFuture<Response>> responses;
+        List<CompletableFuture<PipelineResponse>> responses;
         synchronized (this) {
             isClosed = true;
             responses = List.copyOf(pending.values());
             pending.clear();
         }
-        responses.forEach(response -> response.complete(Response.close()));
+        responses.forEach(response -> response.complete(PipelineResponse.close()));
     }
 }

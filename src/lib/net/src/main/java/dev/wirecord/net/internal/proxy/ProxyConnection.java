@@ -4,8 +4,8 @@ import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.Handler;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class ProxyConnection {
         }
     }
 
-    private CompletionStage<Response> handle(Request request) throws IOException {
+    private CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         request.session().pause(port.delay());
         request.session().setBusy(false);
         port.awaitNotSilent();

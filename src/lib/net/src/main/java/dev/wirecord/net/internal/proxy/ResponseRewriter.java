@@ -10,8 +10,8 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.StreamedFrame;
@@ -41,17 +41,17 @@ final class ResponseRewriter {
     }
 
     /** Returns the response for the client, which is the broker's own if nothing changes or it cannot be decoded. */
-    Response rewrite(Request request, ByteBuffer frame) {
+    PipelineResponse rewrite(PipelineRequest request, ByteBuffer frame) {
         boolean isOffer = request.id().apiKey() == ApiKeys.API_VERSIONS;
         // Outside the try, so that a rule for a record that the registry lacks is reported.
         Set<Integer> apisWithRules = isOffer ? dispatcher.apisWithRules() : Set.of();
         try {
             return isOffer
                     ? narrow(request, frame, apisWithRules)
-                    : new Response.Frame(replaceAddresses(request.exchange(), frame));
+                    : new PipelineResponse.Frame(replaceAddresses(request.exchange(), frame));
         } catch (KafkaCodecException e) {
             dispatcher.countUndecoded(request, e);
-            return new Response.Frame(frame);
+            return new PipelineResponse.Frame(frame);
         }
     }
 
@@ -75,14 +75,14 @@ final class ResponseRewriter {
         return known.replace(exchange, frame);
     }
 
-    private Response narrow(Request request, ByteBuffer frame, Set<Integer> apisWithRules) {
+    private PipelineResponse narrow(PipelineRequest request, ByteBuffer frame, Set<Integer> apisWithRules) {
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 request.exchange().response(Catalog.FRAMES, frame).body();
         return ResponseFactory.builtIn(request, VersionLimits.narrow(offer, registry, apisWithRules));
     }
 
     /** Returns whether a response can be forwarded before its end has arrived. */
-    boolean canStream(Request request) {
+    boolean canStream(PipelineRequest request) {
         int apiKey = request.id().apiKey();
         boolean isRewritten =
                 apiKey == ApiKeys.API_VERSIONS || (apiKey != ApiKeys.FETCH && BrokerAddresses.areIn(apiKey));
@@ -92,7 +92,7 @@ final class ResponseRewriter {
     }
 
     /** Streams the current frame, and returns a copy if it is small enough to keep. */
-    Optional<ByteBuffer> stream(Request request, FrameInput frames, OutputStream client) throws IOException {
+    Optional<ByteBuffer> stream(PipelineRequest request, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
         ByteBuffer copy = size <= MAX_KEPT_BYTES && dispatcher.log().keepsHistory() ? ByteBuffer.allocate(size) : null;
         StreamedFrame frame = frames.passTo(client, copy);

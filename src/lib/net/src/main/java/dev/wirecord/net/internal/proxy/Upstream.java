@@ -6,8 +6,8 @@ import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import dev.wirecord.net.internal.transport.Deadline;
@@ -77,10 +77,10 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         if (request.session().isDraining() && !request.servesAcksZero()) {
             // Its delay was cut short, and its client will retry.
-            return Response.none().now();
+            return PipelineResponse.none().now();
         }
         if (VersionLimits.isTooNew(request.id(), Catalog.REGISTRY)) {
             dispatcher.countUndecoded(request, null);
@@ -100,18 +100,18 @@ final class Upstream implements RuleChain.Terminal {
         return forward(request);
     }
 
-    private CompletionStage<Response> forward(Request request) {
+    private CompletionStage<PipelineResponse> forward(PipelineRequest request) {
         if (!request.exchange().isToken() && !dispatcher.knows(request.id())) {
             dispatcher.countUndecoded(request, null);
         }
         request.session().setBusy(false);
-        CompletionStage<Response> response = forwarded.add(request);
+        CompletionStage<PipelineResponse> response = forwarded.add(request);
         try {
             broker.transport().write(request.exchange().frame());
             return response;
         } catch (IOException e) {
             logFailure(e);
-            return Response.close().now();
+            return PipelineResponse.close().now();
         }
     }
 
@@ -155,7 +155,7 @@ final class Upstream implements RuleChain.Terminal {
             frames.whole();
             return true;
         }
-        Request request = match.request();
+        PipelineRequest request = match.request();
         if (frames.size() > MAX_BUFFERED_BYTES && match.isOldest() && rewriter.canStream(request)) {
             match.response().complete(stream(request, frames));
         } else {
@@ -172,8 +172,8 @@ final class Upstream implements RuleChain.Terminal {
         return !match.isOldest() || request.isDerived() || client.awaitSent(request);
     }
 
-    private Response.Streamed stream(Request request, FrameInput frames) {
-        return new Response.Streamed(Integer.BYTES + frames.size(), out -> {
+    private PipelineResponse.Streamed stream(PipelineRequest request, FrameInput frames) {
+        return new PipelineResponse.Streamed(Integer.BYTES + frames.size(), out -> {
             try {
                 return rewriter.stream(request, frames, out);
             } catch (EOFException e) {

@@ -7,8 +7,8 @@ import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Handler;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,9 +34,9 @@ final class AuthenticationStage implements Handler {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         if (!awaitPreviousStep(request)) {
-            return Response.close().now();
+            return PipelineResponse.close().now();
         }
         if (!authenticator.admit(request)) {
             return dispatcher.knows(request.id())
@@ -44,10 +44,10 @@ final class AuthenticationStage implements Handler {
                             .responses()
                             .error(request, KafkaError.ILLEGAL_SASL_STATE)
                             .now()
-                    : Response.close().now();
+                    : PipelineResponse.close().now();
         }
         boolean wasStep = authenticator.isStep(request);
-        CompletionStage<Response> response = next.handle(request);
+        CompletionStage<PipelineResponse> response = next.handle(request);
         // After a rule's delay, a handshake that came too soon may have started re-authentication after all.
         boolean isStep = wasStep || authenticator.isPending();
         if (!isStep || authenticator.hasFailed() || request.exchange().isToken()) {
@@ -59,7 +59,7 @@ final class AuthenticationStage implements Handler {
     }
 
     /** Returns false if the previous step failed. A rule may respond late, and pipelined requests must not overtake it. */
-    private boolean awaitPreviousStep(Request request) throws IOException {
+    private boolean awaitPreviousStep(PipelineRequest request) throws IOException {
         if (previousStep == null) {
             return true;
         }
@@ -72,7 +72,7 @@ final class AuthenticationStage implements Handler {
         return !outcome.closesConnection();
     }
 
-    private Outcome outcome(Request request, @Nullable Response response) {
+    private Outcome outcome(PipelineRequest request, @Nullable PipelineResponse response) {
         Object body = decode(request, response);
         if (isSuccess(body)) {
             return new Outcome(body, false);
@@ -92,9 +92,10 @@ final class AuthenticationStage implements Handler {
     }
 
     /** Reads a response as the client will, because a rule may use its own records. Returns null if there is none. */
-    private @Nullable Object decode(Request request, @Nullable Response response) {
+    private @Nullable Object decode(PipelineRequest request, @Nullable PipelineResponse response) {
         try {
-            return response != null && dispatcher.responses().encode(request, response) instanceof Response.Frame frame
+            return response != null
+                            && dispatcher.responses().encode(request, response) instanceof PipelineResponse.Frame frame
                     ? request.exchange().response(Catalog.FRAMES, frame.bytes()).body()
                     : null;
         } catch (RuntimeException e) {

@@ -1,8 +1,8 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
@@ -14,7 +14,7 @@ final class BuiltIns implements RuleChain.Terminal {
     private final OfferedVersions offered;
     private final ServerAuthenticator authenticator;
     private final Fallback fallback;
-    private CompletableFuture<?> previous = CompletableFuture.completedFuture(Response.none());
+    private CompletableFuture<?> previous = CompletableFuture.completedFuture(PipelineResponse.none());
 
     BuiltIns(OfferedVersions offered, ServerAuthenticator authenticator, Fallback fallback) {
         this.offered = offered;
@@ -28,7 +28,7 @@ final class BuiltIns implements RuleChain.Terminal {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         int apiKey = request.id().apiKey();
         if (apiKey == ApiKeys.API_VERSIONS) {
             return ResponseFactory.builtIn(request, offered.response(request.exchange()))
@@ -39,7 +39,7 @@ final class BuiltIns implements RuleChain.Terminal {
         }
         // A broker handles one request of a connection at a time: a Fetch never sees a Produce that came after it.
         request.session().await(previous);
-        CompletionStage<Response> response = fallback.handle(request);
+        CompletionStage<PipelineResponse> response = fallback.handle(request);
         // Not the response itself, which an idle connection would keep in memory.
         previous = response.thenRun(() -> {}).toCompletableFuture();
         return response;

@@ -10,8 +10,8 @@ import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.kafka.SaslHandshakeResponseBuilder;
 import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.lang.System.Logger;
@@ -73,7 +73,7 @@ public final class ServerAuthenticator {
     }
 
     /** Returns whether a request is a SaslHandshake, a SaslAuthenticate or a raw token. */
-    static boolean isSasl(Request request) {
+    static boolean isSasl(PipelineRequest request) {
         int apiKey = request.id().apiKey();
         return request.exchange().isToken() || apiKey == ApiKeys.SASL_HANDSHAKE || apiKey == ApiKeys.SASL_AUTHENTICATE;
     }
@@ -84,7 +84,7 @@ public final class ServerAuthenticator {
     }
 
     /** Returns whether a request is a step of authentication or re-authentication. */
-    boolean isStep(Request request) {
+    boolean isStep(PipelineRequest request) {
         return isPending() || (request.id().apiKey() == ApiKeys.SASL_HANDSHAKE && lifetime.allowsReauthentication());
     }
 
@@ -95,7 +95,7 @@ public final class ServerAuthenticator {
      * @return false if the request has failed the authentication, and must get ILLEGAL_SASL_STATE
      * @throws ProtocolException if the connection must close without a response
      */
-    boolean admit(Request request) throws ProtocolException {
+    boolean admit(PipelineRequest request) throws ProtocolException {
         if (state == State.MECHANISM_CHANGED) {
             throw new ProtocolException("the SASL mechanism must not change at re-authentication");
         }
@@ -118,7 +118,7 @@ public final class ServerAuthenticator {
         return true;
     }
 
-    private void requireSession(Request request) throws ProtocolException {
+    private void requireSession(PipelineRequest request) throws ProtocolException {
         if (isPending()) {
             throw new ProtocolException("it is not authenticated: expected SaslHandshake, but got " + request);
         }
@@ -138,7 +138,7 @@ public final class ServerAuthenticator {
     }
 
     /** Handles a SASL request to which no rule has responded. */
-    Response authenticate(Request request) throws ProtocolException {
+    PipelineResponse authenticate(PipelineRequest request) throws ProtocolException {
         if (request.exchange().isToken()) {
             return rawToken(request);
         }
@@ -150,7 +150,7 @@ public final class ServerAuthenticator {
                         : saslAuthenticate(request, ((SaslAuthenticateRequest) body).authBytes()));
     }
 
-    private SaslHandshakeResponse handshake(Request request, String mechanism) throws ProtocolException {
+    private SaslHandshakeResponse handshake(PipelineRequest request, String mechanism) throws ProtocolException {
         SaslHandshakeResponseBuilder response = new SaslHandshakeResponseBuilder();
         if (users == null || !isStep(request)) {
             requireSession(request);
@@ -187,7 +187,8 @@ public final class ServerAuthenticator {
         state = handshakeVersion == 0 ? State.RAW_TOKEN : State.SASL_AUTHENTICATE;
     }
 
-    private SaslAuthenticateResponse saslAuthenticate(Request request, ByteBuffer token) throws ProtocolException {
+    private SaslAuthenticateResponse saslAuthenticate(PipelineRequest request, ByteBuffer token)
+            throws ProtocolException {
         SaslAuthenticateResponseBuilder response = new SaslAuthenticateResponseBuilder();
         if (state != State.SASL_AUTHENTICATE) {
             requireSession(request);
@@ -211,22 +212,22 @@ public final class ServerAuthenticator {
         }
     }
 
-    private Response rawToken(Request request) {
+    private PipelineResponse rawToken(PipelineRequest request) {
         ByteBuffer frame = request.exchange().frame();
         try {
             byte[] challenge = evaluate(request, frame.position(frame.position() + Integer.BYTES));
-            return new Response.Frame(ByteBuffer.allocate(Integer.BYTES + challenge.length)
+            return new PipelineResponse.Frame(ByteBuffer.allocate(Integer.BYTES + challenge.length)
                     .putInt(challenge.length)
                     .put(challenge)
                     .flip());
         } catch (SaslException e) {
             fail(request, e.getMessage());
             // A raw token has no error code, so brokers close the connection without a response.
-            return Response.close();
+            return PipelineResponse.close();
         }
     }
 
-    private byte[] evaluate(Request request, ByteBuffer token) throws SaslException {
+    private byte[] evaluate(PipelineRequest request, ByteBuffer token) throws SaslException {
         SaslServer current = Objects.requireNonNull(server);
         byte[] bytes = new byte[token.remaining()];
         token.duplicate().get(bytes);
@@ -248,13 +249,13 @@ public final class ServerAuthenticator {
         return state == State.FAILED;
     }
 
-    private void fail(Request request, @Nullable String reason) {
+    private void fail(PipelineRequest request, @Nullable String reason) {
         state = State.FAILED;
         closeAfter(request, reason);
     }
 
     /** Logs a failed authentication, and closes the connection after the response. Any thread may call this. */
-    static void closeAfter(Request request, @Nullable String reason) {
+    static void closeAfter(PipelineRequest request, @Nullable String reason) {
         request.markLast();
         LOG.log(Level.INFO, "Authentication failed for " + request.exchange().client() + ": " + reason);
     }

@@ -5,8 +5,8 @@ import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.Handler;
-import dev.wirecord.net.internal.dispatch.Request;
-import dev.wirecord.net.internal.dispatch.Response;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
@@ -32,11 +32,11 @@ public final class ServerConnection implements Handler {
     }
 
     @Override
-    public CompletionStage<Response> handle(Request request) throws IOException {
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         return authentication.handle(request);
     }
 
-    private CompletionStage<Response> route(Request request) throws IOException {
+    private CompletionStage<PipelineResponse> route(PipelineRequest request) throws IOException {
         boolean isToken = request.exchange().isToken();
         if (!isToken && offered.accepts(request.id())) {
             return filters.handle(request);

@@ -1,6 +1,6 @@
 package dev.wirecord.browser.shim.dev.wirecord.compression;
 
-import dev.wirecord.browser.zstd.FrameInput;
+import dev.wirecord.browser.zstd.ZstdDecoder;
 import dev.wirecord.compression.Codec;
 import java.io.InputStream;
 
@@ -11,7 +11,7 @@ public final class ZstdCodec implements Codec {
 
     @Override
     public InputStream decompress(byte[] bytes, int offset, int length) {
-        return new FrameInput(bytes, offset, length);
+        return new ZstdDecoder(bytes, offset, length);
     }
 
     @Override

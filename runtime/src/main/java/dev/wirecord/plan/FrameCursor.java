@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A cursor that reads a heap, direct or read-only buffer in place. It accepts only canonical lengths and varints, so
  * that no other parser can find different field boundaries. Positions count from the first byte of the frame.
  */
-public final class FrameInput {
+public final class FrameCursor {
 
     /** The size from which a payload is cheaper to pass on as a view than to copy. */
     static final int LONG_PAYLOAD = 1024;
@@ -28,14 +28,14 @@ public final class FrameInput {
     private boolean hasLongPayload;
 
     /** Creates a cursor over the remaining bytes of a buffer, whose position and byte order are left alone. */
-    public FrameInput(ByteBuffer frame) {
+    public FrameCursor(ByteBuffer frame) {
         this.buffer = frame;
         this.array = frame.hasArray() ? frame.array() : null;
         this.base = frame.position() + (array == null ? 0 : frame.arrayOffset());
         this.limit = frame.remaining();
     }
 
-    private FrameInput(FrameInput other, int position) {
+    private FrameCursor(FrameCursor other, int position) {
         this.buffer = other.buffer;
         this.array = other.array;
         this.base = other.base;
@@ -44,8 +44,8 @@ public final class FrameInput {
     }
 
     /** Returns an independent cursor at a position that this one has reached. */
-    public FrameInput at(int newPosition) {
-        return new FrameInput(this, newPosition);
+    public FrameCursor at(int newPosition) {
+        return new FrameCursor(this, newPosition);
     }
 
     public int position() {

@@ -9,22 +9,22 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a request in the pipeline. */
-public sealed interface Response {
+public sealed interface PipelineResponse {
     /** Returns the outcome of a forwarded request with acks=0. */
-    static Response none() {
+    static PipelineResponse none() {
         return new None();
     }
 
     /** Returns the outcome that closes the connection in place of a response. */
-    static Response close() {
+    static PipelineResponse close() {
         return new Close(null);
     }
 
     /** A response record that is not encoded yet. */
-    record Body(Object body) implements Response {}
+    record Body(Object body) implements PipelineResponse {}
 
     /** An encoded response, with its size prefix. */
-    record Frame(ByteBuffer bytes) implements Response {
+    record Frame(ByteBuffer bytes) implements PipelineResponse {
         @Override
         public int size() {
             return bytes.remaining();
@@ -32,13 +32,13 @@ public sealed interface Response {
     }
 
     /** Nothing to send. */
-    record None() implements Response {}
+    record None() implements PipelineResponse {}
 
     /** Closes the connection after the earlier responses, and after a fragment of this one unless that is null. */
-    record Close(@Nullable ByteBuffer fragment) implements Response {}
+    record Close(@Nullable ByteBuffer fragment) implements PipelineResponse {}
 
     /** A response that is streamed from upstream; its size includes the size prefix. */
-    record Streamed(int size, Source source) implements Response {}
+    record Streamed(int size, Source source) implements PipelineResponse {}
 
     /** The bytes of a {@link Streamed} response. */
     @FunctionalInterface
@@ -53,12 +53,12 @@ public sealed interface Response {
     }
 
     /** Returns this response in place of the broker's, unless that closes the connection. */
-    default Response replace(Response original) {
+    default PipelineResponse replace(PipelineResponse original) {
         return original instanceof Close ? original : this;
     }
 
     /** Wraps this response in a completed stage. */
-    default CompletionStage<Response> now() {
+    default CompletionStage<PipelineResponse> now() {
         return CompletableFuture.completedFuture(this);
     }
 }

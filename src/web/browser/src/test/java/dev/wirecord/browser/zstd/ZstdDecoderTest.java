@@ -18,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** What zstd itself has compressed. */
-class FrameInputTest {
+class ZstdDecoderTest {
 
     private static final String WORDS = "the quick brown fox jumps over the lazy dog, and over another one";
 
@@ -63,7 +63,7 @@ class FrameInputTest {
     }
 
     private static byte[] decompressed(byte[] bytes) throws IOException {
-        try (FrameInput in = new FrameInput(bytes, 0, bytes.length)) {
+        try (ZstdDecoder in = new ZstdDecoder(bytes, 0, bytes.length)) {
             return in.readAllBytes();
         }
     }
@@ -92,7 +92,7 @@ class FrameInputTest {
 
             assertEquals(
                     result(new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(damaged))),
-                    result(new FrameInput(damaged, 0, damaged.length)),
+                    result(new ZstdDecoder(damaged, 0, damaged.length)),
                     () -> HexFormat.of().formatHex(damaged));
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * wherever it has none. While a candidate for a request is undecided, the other direction is held back, because it may contain the
  * response; both are then replayed in their original order.
  */
-final class KafkaConnection {
+final class ConnectionDecoder {
 
     static final String TLS_DETAIL = "TLS connection, which cannot be decoded";
 
@@ -39,7 +39,7 @@ final class KafkaConnection {
     /** Whether the first bytes of the connection show that it is not plaintext Kafka. */
     private boolean isForeign;
 
-    KafkaConnection(TcpConnection tcp, FrameChecks checks, EventQueue events) {
+    ConnectionDecoder(TcpConnection tcp, FrameChecks checks, EventQueue events) {
         this.tcp = tcp;
         this.checks = checks;
         this.events = events;

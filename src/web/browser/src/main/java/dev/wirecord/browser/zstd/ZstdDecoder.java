@@ -5,7 +5,7 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decompresses Zstandard frames, a block at a time. */
-public final class FrameInput extends InputStream {
+public final class ZstdDecoder extends InputStream {
 
     static final int LARGEST_BLOCK = 1 << 17;
 
@@ -45,7 +45,7 @@ public final class FrameInput extends InputStream {
     }
 
     /** Reads the frames in some bytes. */
-    public FrameInput(byte[] bytes, int offset, int length) {
+    public ZstdDecoder(byte[] bytes, int offset, int length) {
         this.in = new Source(bytes, offset, offset + length);
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A request or raw SASL token on its way through the pipeline. It is decoded only if a stage needs that. Thread-safe. */
-public final class Request {
+public final class PipelineRequest {
     private final Exchange exchange;
     private final ClientSession session;
     private final Frames frames;
@@ -22,7 +22,7 @@ public final class Request {
     private final long startNanos = System.nanoTime();
 
     /** The client's request, if a filter or rule has derived this one from it. */
-    private final @Nullable Request origin;
+    private final @Nullable PipelineRequest origin;
 
     private volatile @Nullable RequestFrame<?> decoded;
     private volatile @Nullable Outcome failure;
@@ -31,11 +31,11 @@ public final class Request {
     private final AtomicBoolean isUndecodable = new AtomicBoolean();
     private final AtomicBoolean isReported = new AtomicBoolean();
 
-    Request(Exchange exchange, ClientSession session, Frames frames) {
+    PipelineRequest(Exchange exchange, ClientSession session, Frames frames) {
         this(exchange, session, frames, null);
     }
 
-    private Request(Exchange exchange, ClientSession session, Frames frames, @Nullable Request origin) {
+    private PipelineRequest(Exchange exchange, ClientSession session, Frames frames, @Nullable PipelineRequest origin) {
         this.exchange = exchange;
         this.session = session;
         this.frames = frames;
@@ -43,8 +43,8 @@ public final class Request {
     }
 
     /** Creates a request that a stage sends for this one. Its response returns to that stage, so it is never streamed. */
-    Request derive(ByteBuffer frame) {
-        Request derived = new Request(
+    PipelineRequest derive(ByteBuffer frame) {
+        PipelineRequest derived = new PipelineRequest(
                 new Conversation(exchange.client(), () -> exchange.broker().orElse(""), InstantSource.system())
                         .request(frame),
                 session,
@@ -55,7 +55,7 @@ public final class Request {
     }
 
     /** Derives a request with the same header and another record. */
-    Request derive(Object body) {
+    PipelineRequest derive(Object body) {
         return derive(ByteBuffer.wrap(frames.encodeRequest(decode().header(), body)));
     }
 
@@ -112,7 +112,7 @@ public final class Request {
         return isLast;
     }
 
-    /** Prevents a {@link Response.Streamed}, for a stage that will read or drop the response. */
+    /** Prevents a {@link PipelineResponse.Streamed}, for a stage that will read or drop the response. */
     void requireWholeResponse() {
         needsWholeResponse = true;
     }
