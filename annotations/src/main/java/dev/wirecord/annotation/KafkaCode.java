@@ -12,6 +12,18 @@ import java.lang.annotation.Target;
  *
  * <p>Enum codes are distinct numbers that fit an int8, or the type set with {@link KafkaEnum}. The codes of a sealed
  * interface's records are tags: they run from 0 without gaps.
+ *
+ * <pre>{@code
+ * enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID }
+ *
+ * sealed interface Payment {
+ *     @KafkaCode(0) record Card(String token) implements Payment {}
+ *     @KafkaCode(1) record Voucher(int cents) implements Payment {}
+ * }
+ *
+ * @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+ * record Order(Status status, Payment payment) {}
+ * }</pre>
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -9,6 +9,14 @@ import java.lang.annotation.Target;
 /**
  * Sets the width of an enum's {@linkplain KafkaCode codes}. Codes are int8 without this annotation. The width is
  * never inferred from the codes, because adding a constant would then change the bytes.
+ *
+ * <pre>{@code
+ * @KafkaEnum(type = short.class)
+ * enum Currency { @KafkaCode(840) USD, @KafkaCode(978) EUR }
+ *
+ * @KafkaMessage(type = MessageType.DATA, versions = "0")
+ * record Price(long cents, Currency currency) {}
+ * }</pre>
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -11,7 +11,11 @@ import java.lang.annotation.Target;
  * component there unchanged instead of deleting it:
  *
  * <pre>{@code
- * record Bill(@KafkaField(tag = 1) int tip) { @KafkaRetired record Retired(@KafkaField(tag = 0) int discount) {} }
+ * @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+ * record Bill(@KafkaField(tag = 1) int tip) {
+ *     @KafkaRetired
+ *     record Retired(@KafkaField(tag = 0) int discount) {}
+ * }
  * }</pre>
  *
  * <p>The codec skips a retired tag and never writes it, and no other field can use it. The schema keeps the field,

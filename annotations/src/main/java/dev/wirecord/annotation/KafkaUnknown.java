@@ -12,6 +12,18 @@ import java.lang.annotation.Target;
  *
  * <p>On an enum constant, the value is lost, so the constant cannot be written; {@code OpenEnum} keeps it. On a record of a sealed interface, the
  * record's only component is {@code TaggedFields}; it keeps the unknown case and can be written again.
+ *
+ * <pre>{@code
+ * enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID, @KafkaUnknown UNKNOWN }
+ *
+ * sealed interface Payment {
+ *     @KafkaCode(0) record Card(String token) implements Payment {}
+ *     @KafkaUnknown record Other(TaggedFields fields) implements Payment {}
+ * }
+ *
+ * @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+ * record Order(Status status, Payment payment) {}
+ * }</pre>
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

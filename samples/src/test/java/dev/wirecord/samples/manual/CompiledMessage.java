@@ -12,11 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import javax.tools.DiagnosticCollector;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 
 /**
  * A message compiled from components that the manual shows.
@@ -48,17 +43,11 @@ record CompiledMessage(Path directory, List<String> diagnostics) {
         Path source = Files.writeString(
                 directory.resolve("Example.java"),
                 HEADER + "public record Example(" + String.join(",\n", components) + ") {}");
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        DiagnosticCollector<JavaFileObject> reported = new DiagnosticCollector<>();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            JavaCompiler.CompilationTask task = compiler.getTask(
-                    null, files, reported, List.of("-d", directory.toString()), null, files.getJavaFileObjects(source));
-            task.setProcessors(List.of(new CodecProcessor()));
-            task.call();
-        }
+        Compilation compilation =
+                Compilation.of(List.of(source), directory, List.of("-processor", CodecProcessor.class.getName()));
         return new CompiledMessage(
                 directory,
-                reported.getDiagnostics().stream()
+                compilation.diagnostics().stream()
                         .map(each -> each.getKind() + " "
                                 + each.getMessage(Locale.ROOT).replaceFirst("(?s)^\\[(\\w+)].*", "$1"))
                         .toList());
