@@ -43,6 +43,22 @@ import org.junit.jupiter.api.Test;
 class MockManualTest {
 
     // tag::manual[]
+    @Test
+    void storesAProducedRecord() throws Exception {
+        try (MockBroker kafka = MockBroker.start()) {
+            Map<String, Object> configs = Map.of("bootstrap.servers", kafka.address());
+            try (KafkaProducer<String, String> producer =
+                    new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
+                producer.send(new ProducerRecord<>("orders", "17", "two apples"))
+                        .get();
+            }
+
+            assertEquals("two apples", kafka.topic("orders").records().get(0).value());
+        }
+    }
+    // end::manual[]
+
+    // tag::manual[]
     @AutoClose
     static final MockBroker kafka = MockBroker.builder().brokers(3).start();
 
