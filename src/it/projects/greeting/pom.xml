@@ -8,5 +8,5 @@
   <artifactId>greeting</artifactId>
   <version>1.0</version>
 
-  <!-- prebuild.groovy adds the rest of this file, and the source, from messages.md. -->
+  <!-- prebuild.groovy replaces this file with the pom of tutorial.md, and adds sources from the manual. -->
 </project>

@@ -93,7 +93,8 @@ class ReadmeTest {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
         assertEquals(List.of(build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
-        assertEquals(List.of(build, build, build), versions(MESSAGES.text()));
+        assertEquals(
+                List.of(build, build, build), versions(Page.read("tutorial.md").text()));
     }
 
     private static List<String> versions(String xml) {
