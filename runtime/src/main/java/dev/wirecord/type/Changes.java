@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Changes the records inside a message. Records are immutable, so the result goes to the builder of what is around them, or
+ * Changes the records inside a message. Records have no setters, so the result goes to the builder of what is around them, or
  * stands by itself:
  *
  * <pre>{@code
