@@ -5,6 +5,7 @@ import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.IndexEmitter;
+import dev.wirecord.processor.emit.ReleasedMembersEmitter;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +16,8 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import org.jspecify.annotations.Nullable;
 
@@ -84,9 +87,21 @@ final class CompanionWriter {
             writer.write(builder, suppressions.add(BuilderEmitter.emit(struct, parts(struct)), named(struct)), record);
         }
         ClassName index = struct.generatedName("Index");
-        if (struct.schema().isKeyed() && shouldWrite(index, record)) {
-            writer.write(index, suppressions.add(IndexEmitter.emit(struct), List.of(struct)), record);
+        List<List<String>> keys = keys(struct, record);
+        if (!keys.isEmpty() && shouldWrite(index, record)) {
+            writer.write(index, suppressions.add(IndexEmitter.emit(struct, keys), List.of(struct)), record);
         }
+    }
+
+    /** Returns the map key of a record, or those of all releases if it was imported and its key has changed. */
+    private static List<List<String>> keys(StructModel struct, TypeElement record) {
+        for (VariableElement field : ElementFilter.fieldsIn(record.getEnclosedElements())) {
+            if (field.getSimpleName().contentEquals(ReleasedMembersEmitter.KEYS_CONSTANT)
+                    && field.getConstantValue() instanceof String keys) {
+                return ReleasedMembersEmitter.parseKeys(keys);
+            }
+        }
+        return struct.schema().isKeyed() ? List.of(IndexEmitter.keyOf(struct)) : List.of();
     }
 
     private boolean shouldWrite(ClassName name, TypeElement record) {

@@ -91,6 +91,7 @@ public final class OpeningProcessor extends AbstractProcessor {
                 LockOptions.FILE,
                 LockOptions.MODE,
                 SchemasProcessor.SCHEMAS_OPTION,
+                SchemasProcessor.RELEASED_OPTION,
                 ExportSession.OPTION);
     }
 

@@ -1,5 +1,6 @@
 package dev.wirecord.processor;
 
+import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
@@ -10,13 +11,16 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
-import dev.wirecord.processor.schemas.FileChoice;
+import dev.wirecord.processor.model.ReleasedMembers;
+import dev.wirecord.processor.schemas.ImportedMessage;
 import dev.wirecord.processor.schemas.RecordNames;
+import dev.wirecord.processor.schemas.ReleasedMessages;
 import dev.wirecord.processor.schemas.SchemaFile;
-import dev.wirecord.processor.schemas.SchemaFiles;
 import dev.wirecord.processor.schemas.SchemaReader;
 import dev.wirecord.schema.MessageType;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ final class SchemaPackage {
     private final Diagnostics diagnostics = new Diagnostics();
     private final List<MessageDeclaration> messages = new ArrayList<>();
     private final List<MessageDeclaration> fromFolders = new ArrayList<>();
+    private final Map<ClassName, ReleasedMembers> members = new HashMap<>();
 
     /**
      * Reads and checks the schemas that the annotation of the package names.
@@ -39,24 +44,39 @@ final class SchemaPackage {
      */
     SchemaPackage(PackageElement element, ProcessingEnvironment environment, Map<String, MessageDeclaration> apis) {
         this.element = element;
-        AnnotationReader annotation = AnnotationReader.of(element, KafkaSchemas.class);
-        read(files(annotation, environment), annotation.anchor());
-        messages.forEach(message -> MessageChecks.check(message, diagnostics));
-        requireDistinct(apis);
-    }
-
-    private List<SchemaFile> files(AnnotationReader annotation, ProcessingEnvironment environment) {
-        SchemaFiles files = new SchemaFiles(new FileChoice(annotation), diagnostics);
-        Located<List<String>> resources = annotation.texts("resources", List.of());
-        Located<List<String>> folders = annotation.texts("folders", List.of("."));
-        if (folders.written() || !resources.written()) {
-            files.addFolders(environment.getOptions().get(SchemasProcessor.SCHEMAS_OPTION), folders);
+        SchemaSources sources = new SchemaSources(AnnotationReader.of(element, KafkaSchemas.class), environment);
+        List<ImportedMessage> released = readReleases(sources);
+        read(sources.current(diagnostics), sources.anchor(), diagnostics).forEach((file, message) -> {
+            messages.add(message);
+            if (!file.isNamed()) {
+                fromFolders.add(message);
+            }
+        });
+        if (!released.isEmpty() && diagnostics.isClean()) {
+            keep(released);
         }
-        files.addResources(environment.getFiler(), resources);
-        return files.found();
+        requireDistinct(messages, apis, diagnostics);
     }
 
-    private void read(List<SchemaFile> files, SourceAnchor anchor) {
+    /** Returns the messages of the latest release, with the Java API of all earlier ones. */
+    private List<ImportedMessage> readReleases(SchemaSources sources) {
+        List<ImportedMessage> released = List.of();
+        for (Path release : sources.releases(diagnostics)) {
+            // The notes about a release were given when it was current.
+            Diagnostics earlier = new Diagnostics();
+            List<MessageDeclaration> read =
+                    List.copyOf(read(sources.released(release, earlier), sources.anchor(), earlier)
+                            .values());
+            if (earlier.isClean() && diagnostics.isClean()) {
+                released = ReleasedMessages.upgrade(released, read, earlier);
+            }
+            diagnostics.addErrors(earlier);
+        }
+        return released;
+    }
+
+    private Map<SchemaFile, MessageDeclaration> read(
+            List<SchemaFile> files, SourceAnchor anchor, Diagnostics diagnostics) {
         String name = element.getQualifiedName().toString();
         SchemaReader reader = new SchemaReader(name, anchor, diagnostics);
         Map<SchemaFile, MessageDeclaration> read = new LinkedHashMap<>();
@@ -64,17 +84,34 @@ final class SchemaPackage {
         Map<String, String> renamed = RecordNames.renamed(read.values());
         // What is wrong with them has been reported.
         SchemaReader again = new SchemaReader(name, anchor, new Diagnostics());
-        read.forEach((file, message) -> {
+        read.replaceAll((file, message) -> {
             String record = renamed.get(message.body().name().value());
-            messages.add(record == null ? message : again.read(file, record).orElseThrow());
-            if (!file.isNamed()) {
-                fromFolders.add(messages.get(messages.size() - 1));
-            }
+            return record == null ? message : again.read(file, record).orElseThrow();
         });
+        read.values().forEach(message -> MessageChecks.check(message, diagnostics));
+        requireDistinct(read.values(), new HashMap<>(), diagnostics);
+        return read;
+    }
+
+    /** Replaces the messages with ones that keep the Java API of the earlier releases. */
+    private void keep(List<ImportedMessage> released) {
+        List<ImportedMessage> upgraded = ReleasedMessages.upgrade(released, messages, diagnostics);
+        messages.clear();
+        // Kept components can exceed a limit, such as the number of constructor parameters.
+        Diagnostics kept = new Diagnostics();
+        for (ImportedMessage message : upgraded) {
+            messages.add(message.declaration());
+            members.putAll(message.members());
+            if (diagnostics.isClean()) {
+                MessageChecks.check(message.declaration(), kept);
+            }
+        }
+        diagnostics.addErrors(kept);
     }
 
     /** Two schemas of one name would be one record, and two of one type and key one API, or one kind of record in a log. */
-    private void requireDistinct(Map<String, MessageDeclaration> apis) {
+    private void requireDistinct(
+            Collection<MessageDeclaration> messages, Map<String, MessageDeclaration> apis, Diagnostics diagnostics) {
         Map<String, SourceAnchor> names = new HashMap<>();
         Map<String, MessageDeclaration> keys = new HashMap<>();
         for (MessageDeclaration message : messages) {
@@ -117,6 +154,11 @@ final class SchemaPackage {
     /** Those that were imported with their folders, and not by name. */
     List<MessageDeclaration> fromFolders() {
         return fromFolders;
+    }
+
+    /** Returns the constructors and map keys that earlier releases gave the records. */
+    Map<ClassName, ReleasedMembers> members() {
+        return members;
     }
 
     /** What is wrong with them. */

@@ -1,11 +1,13 @@
 package dev.wirecord.processor;
 
+import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Nullness;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.emit.RecordEmitter;
 import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.Comparator;
@@ -27,6 +29,7 @@ import javax.lang.model.element.TypeElement;
 public final class SchemasProcessor extends AbstractProcessor {
 
     static final String SCHEMAS_OPTION = "wirecord.schemas";
+    static final String RELEASED_OPTION = "wirecord.schemas.released";
 
     private final Reporter reporter = new Reporter();
 
@@ -40,7 +43,7 @@ public final class SchemasProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(SCHEMAS_OPTION);
+        return Set.of(SCHEMAS_OPTION, RELEASED_OPTION);
     }
 
     @Override
@@ -70,11 +73,14 @@ public final class SchemasProcessor extends AbstractProcessor {
     private void write(SchemaPackage schemas) {
         SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class, reporter);
         List<MessageModel> messages = schemas.models();
+        Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
             MessageModel response = response(message.schema(), messages);
             boolean isNullMarked = Nullness.isMarked(schemas.element());
             writer.write(
-                    message.body().className(), RecordEmitter.emit(message, response, isNullMarked), schemas.element());
+                    message.body().className(),
+                    RecordEmitter.emit(message, response, members, isNullMarked),
+                    schemas.element());
         }
     }
 

@@ -55,7 +55,7 @@ public final class UnsupportedVersionException extends KafkaCodecException {
      */
     public static RuntimeException fieldNotInVersion(String field, String versions) {
         return new UnsupportedVersionException(
-                new ValueText(field, field, "holds a value, and only versions " + versions + " have that field", null));
+                new ValueText(field, field, "holds a value, and " + onlyIn(versions), null));
     }
 
     /**
@@ -65,10 +65,11 @@ public final class UnsupportedVersionException extends KafkaCodecException {
      */
     public static RuntimeException fieldNotInVersion(String field, String versions, String defaultValue) {
         return new UnsupportedVersionException(new ValueText(
-                field,
-                field,
-                "must be its default, " + defaultValue + ", because only versions " + versions + " have that field",
-                null));
+                field, field, "must be its default, " + defaultValue + ", because " + onlyIn(versions), null));
+    }
+
+    private static String onlyIn(String versions) {
+        return versions.equals("none") ? "no version has that field" : "only versions " + versions + " have that field";
     }
 
     /**

@@ -30,10 +30,16 @@ public final class Diagnostics {
         boolean isSaid = isEssential
                 || problem == Problem.SCHEMA_ENTITY_TYPE
                 || problem == Problem.SCHEMA_KEY_MISSING
-                || problem == Problem.DEFAULT_UNENCODABLE;
+                || problem == Problem.DEFAULT_UNENCODABLE
+                || problem instanceof ReleaseProblem;
         if (isSaid || !anchor.isMeant()) {
             found.add(new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential));
         }
+    }
+
+    /** Adds the errors of another collection, without its warnings and notes. */
+    public void addErrors(Diagnostics other) {
+        other.found.stream().filter(one -> one.kind() == Kind.ERROR).forEach(found::add);
     }
 
     /** Whether no error was reported. */

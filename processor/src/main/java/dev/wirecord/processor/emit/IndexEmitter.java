@@ -12,6 +12,7 @@ import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -26,29 +27,72 @@ public final class IndexEmitter {
     private final ClassName index;
     private final List<FieldModel> keys;
 
-    private IndexEmitter(StructModel struct) {
+    private IndexEmitter(StructModel struct, ClassName index, List<String> key) {
         this.struct = struct;
-        this.index = struct.generatedName("Index");
-        this.keys = struct.fields().stream()
+        this.index = index;
+        this.keys = key.stream().map(struct::field).toList();
+    }
+
+    /** Returns the components that are a struct's map key. */
+    public static List<String> keyOf(StructModel struct) {
+        return struct.fields().stream()
                 .filter(field -> field.schema().mapKey())
+                .map(FieldModel::component)
                 .toList();
     }
 
-    /** The index class of a struct with at least one map key. */
-    public static TypeSpec.Builder emit(StructModel struct) {
-        return new IndexEmitter(struct).type();
+    /**
+     * Returns the index class of a struct.
+     *
+     * @param keys the struct's map keys in all releases, oldest first. The class stays as it was for the first, and gains
+     *     methods for the others.
+     */
+    public static TypeSpec.Builder emit(StructModel struct, List<List<String>> keys) {
+        ClassName index = struct.generatedName("Index");
+        IndexEmitter first = new IndexEmitter(struct, index, keys.get(0));
+        MethodSpec.Builder constructor = first.constructor();
+        List<IndexEmitter> later = new ArrayList<>();
+        for (List<String> key : keys.subList(1, keys.size())) {
+            String name = "By" + key.stream().map(MethodNames::capitalised).collect(Collectors.joining("And"));
+            later.add(new IndexEmitter(struct, index.nestedClass(name), key));
+            constructor.addStatement("this.index$L = $T.of(elements)", name, index.nestedClass(name));
+        }
+        TypeSpec.Builder type = first.type(constructor).addModifiers(Modifier.PUBLIC);
+        later.forEach(each -> each.addTo(type));
+        return type;
     }
 
-    private TypeSpec.Builder type() {
+    /** Adds this index to the one of the first release. Its methods have new names: overloads could capture old calls. */
+    private void addTo(TypeSpec.Builder outer) {
+        String field = "index" + index.simpleName();
+        TypeSpec nested = type(constructor())
+                .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
+                .build();
+        outer.addType(nested).addField(index, field, Modifier.PRIVATE, Modifier.FINAL);
+        for (MethodSpec method : nested.methodSpecs()) {
+            if (method.name().startsWith("find")) {
+                String arguments = keys.stream().map(FieldModel::component).collect(Collectors.joining(", "));
+                outer.addMethod(MethodSpec.methodBuilder(method.name() + index.simpleName())
+                        .addJavadoc(method.javadoc())
+                        .addModifiers(Modifier.PUBLIC)
+                        .returns(method.returnType())
+                        .addParameters(method.parameters())
+                        .addStatement("return this.$N.$N($L)", field, method.name(), arguments)
+                        .build());
+            }
+        }
+    }
+
+    private TypeSpec.Builder type(MethodSpec.Builder constructor) {
         String named = keys.stream().map(FieldModel::component).collect(Collectors.joining(" and "));
         TypeSpec.Builder type = TypeSpec.classBuilder(index)
                 .addJavadoc(
                         "Finds the elements of a list of {@link $T} by $L. The index is built at the first look-up.\n",
                         struct.className(),
                         named)
-                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
+                .addModifiers(Modifier.FINAL)
                 .superclass(ParameterizedTypeName.get(RuntimeNames.LIST_INDEX, keyType(), struct.className()))
-                .addMethod(constructor())
+                .addMethod(constructor.build())
                 .addMethod(of())
                 .addMethod(keyOf())
                 .addMethod(lookUp("find", "first", optional())
@@ -89,12 +133,11 @@ public final class IndexEmitter {
         return ParameterizedTypeName.get(ClassName.get(Optional.class), struct.className());
     }
 
-    private MethodSpec constructor() {
+    private MethodSpec.Builder constructor() {
         return MethodSpec.constructorBuilder()
                 .addModifiers(Modifier.PRIVATE)
                 .addParameter(list(), "elements")
-                .addStatement("super(elements)")
-                .build();
+                .addStatement("super(elements)");
     }
 
     private MethodSpec keyOf() {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterSpec;
@@ -15,6 +16,7 @@ import dev.wirecord.annotation.MessageType;
 import dev.wirecord.annotation.WireType;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.FieldSchema;
@@ -22,15 +24,18 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.Map;
 import javax.lang.model.element.Modifier;
 
 /** Emits an annotated record, as a developer would write it, with a record in it for every struct. */
 public final class RecordEmitter {
 
     private final MessageModel message;
+    private final Map<ClassName, ReleasedMembers> released;
     private final boolean isNullMarked;
 
-    private RecordEmitter(MessageModel message, boolean isNullMarked) {
+    private RecordEmitter(MessageModel message, Map<ClassName, ReleasedMembers> released, boolean isNullMarked) {
+        this.released = released;
         this.message = message;
         this.isNullMarked = isNullMarked;
     }
@@ -39,10 +44,15 @@ public final class RecordEmitter {
      * The record of a message.
      *
      * @param response for a request its response, or null when there is none
+     * @param released the members that earlier releases gave its records
      * @param isNullMarked whether types have to say that they may be null
      */
-    public static TypeSpec.Builder emit(MessageModel message, MessageModel response, boolean isNullMarked) {
-        return new RecordEmitter(message, isNullMarked).type(response);
+    public static TypeSpec.Builder emit(
+            MessageModel message,
+            MessageModel response,
+            Map<ClassName, ReleasedMembers> released,
+            boolean isNullMarked) {
+        return new RecordEmitter(message, released, isNullMarked).type(response);
     }
 
     private TypeSpec.Builder type(MessageModel response) {
@@ -90,10 +100,13 @@ public final class RecordEmitter {
                                     .build()
                             : component(field));
         }
-        return TypeSpec.recordBuilder(struct.className().simpleName())
+        TypeSpec.Builder record = TypeSpec.recordBuilder(struct.className().simpleName())
                 .addJavadoc(javadoc.build())
                 .addModifiers(Modifier.PUBLIC)
                 .recordConstructor(components.build());
+        ReleasedMembersEmitter.add(
+                record, struct, released.getOrDefault(struct.className(), ReleasedMembers.NONE), this::type);
+        return record;
     }
 
     private static String about(FieldModel field) {

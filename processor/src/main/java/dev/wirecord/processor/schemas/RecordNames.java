@@ -70,15 +70,30 @@ public final class RecordNames {
         taken.addAll(messages.keySet());
         Map<String, String> renamed = new TreeMap<>();
         for (String message : clashing) {
-            String name = MemberNames.recordName(message) + ADDED;
-            // What is generated for the record begins with its name.
-            while (isBegun(name, taken)) {
-                name += ADDED;
-            }
-            taken.add(name);
-            renamed.put(message, name);
+            renamed.put(message, another(MemberNames.recordName(message), taken));
         }
         return renamed;
+    }
+
+    /** Takes another name for a record, so that neither it nor its generated classes have a taken name. */
+    static String another(String record, Set<String> taken) {
+        String name = record + ADDED;
+        // What is generated for the record begins with its name.
+        while (isBegun(name, taken)) {
+            name += ADDED;
+        }
+        taken.add(name);
+        return name;
+    }
+
+    /** Returns the names of the messages' top-level classes. */
+    static Set<String> classes(Collection<MessageDeclaration> messages) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (MessageDeclaration message : messages) {
+            names.add(record(message));
+            names.addAll(generated(message));
+        }
+        return names;
     }
 
     private static boolean isBegun(String name, Set<String> taken) {
