@@ -32,7 +32,8 @@ public final class CodecRegistry {
      * program. If both find a codec for the same API key and type, or for the same record, the one from the context
      * class loader is used.
      *
-     * @throws DuplicateCodecException when two codecs have the same API key and type, or the same record
+     * @throws DuplicateCodecException when two codecs have the same API key and type, or the same record, or a class
+     *     path has the catalogs of two Kafka releases
      */
     public static CodecRegistry load() {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
@@ -44,7 +45,8 @@ public final class CodecRegistry {
      * Finds all codecs that {@code loader} sees.
      *
      * @param loader a class loader, or null for the system class loader
-     * @throws DuplicateCodecException when two codecs have the same API key and type, or the same record
+     * @throws DuplicateCodecException when two codecs have the same API key and type, or the same record, or a class
+     *     path has the catalogs of two Kafka releases
      */
     public static CodecRegistry load(ClassLoader loader) {
         return new CodecRegistry(CodecFinder.found(ServiceLoader.load(CodecProvider.class, loader)));

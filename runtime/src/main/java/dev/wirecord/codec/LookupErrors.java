@@ -5,6 +5,7 @@ import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.schema.MessageType;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What is wrong when codecs are registered or looked up. The methods are declared to return what the JDK knows: the
@@ -24,6 +25,12 @@ final class LookupErrors {
         }
         return new DuplicateCodecException(text + ". To let one provider replace the codecs of another, write"
                 + " CodecRegistry.of(new " + first.providerName() + "()).with(new " + second.providerName() + "())");
+    }
+
+    static RuntimeException severalCatalogs(Set<String> artifacts) {
+        return new DuplicateCodecException(
+                "the class path must have one Kafka catalog, but has " + String.join(" and ", artifacts)
+                        + ". Exclude the older one from the dependencies that bring it, such as wirecord-net");
     }
 
     /** @param found the providers that were looked for and found; null where the program named its codecs */

@@ -40,6 +40,7 @@ final class ProviderSearch {
         }
         CodecIndex index = CodecIndex.of(first).withUnclaimed(CodecIndex.of(others));
         first.addAll(others);
+        first.forEach(CatalogConflict::check);
         return CodecFinder.of(index, first);
     }
 
