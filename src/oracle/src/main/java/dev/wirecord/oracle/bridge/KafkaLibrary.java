@@ -2,6 +2,7 @@ package dev.wirecord.oracle.bridge;
 
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -59,7 +60,7 @@ public final class KafkaLibrary {
      */
     public KafkaMessage message(MessageSchema schema) {
         for (String packageName : PACKAGES) {
-            if (loader.getResource(className(packageName, schema).replace('.', '/') + ".class") != null) {
+            if (hasClass(packageName, schema)) {
                 return message(schema, packageName);
             }
         }
@@ -73,6 +74,20 @@ public final class KafkaLibrary {
      */
     public KafkaMessage message(MessageSchema schema, String packageName) {
         return new KafkaMessage(runtime, schema, runtime.load(className(packageName, schema)));
+    }
+
+    /** Returns the versions of a message in this Kafka; none if it has deleted or retired the message. */
+    public Versions versions(MessageSchema schema) {
+        for (String packageName : PACKAGES) {
+            if (hasClass(packageName, schema)) {
+                return KafkaMessage.versions(runtime.load(className(packageName, schema)));
+            }
+        }
+        return Versions.NONE;
+    }
+
+    private boolean hasClass(String packageName, MessageSchema schema) {
+        return loader.getResource(className(packageName, schema).replace('.', '/') + ".class") != null;
     }
 
     private static String className(String packageName, MessageSchema schema) {

@@ -53,10 +53,16 @@ public final class KafkaMessage implements Implementation {
 
     /** The versions for which Kafka generated the class. */
     public Versions versions() {
-        return Versions.range(constant("LOWEST_SUPPORTED_VERSION"), constant("HIGHEST_SUPPORTED_VERSION"));
+        return versions(generated);
     }
 
-    private short constant(String name) {
+    static Versions versions(Class<?> generated) {
+        int lowest = constant(generated, "LOWEST_SUPPORTED_VERSION");
+        int highest = constant(generated, "HIGHEST_SUPPORTED_VERSION");
+        return lowest > highest ? Versions.NONE : Versions.range(lowest, highest);
+    }
+
+    private static short constant(Class<?> generated, String name) {
         try {
             return generated.getField(name).getShort(null);
         } catch (ReflectiveOperationException e) {

@@ -1,6 +1,7 @@
 package dev.wirecord.oracle.bridge;
 
 import dev.wirecord.oracle.value.Bytes;
+import dev.wirecord.oracle.value.SchemaDefaults;
 import dev.wirecord.oracle.value.StructValue;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
@@ -23,11 +24,18 @@ final class KafkaStructMapping implements Mapping {
     private final List<Property> properties;
     private final Method unknownTaggedFields;
 
+    /** The fields in no version, which a catalog keeps after Kafka has deleted them. */
+    private final List<FieldSchema> deleted;
+
     KafkaStructMapping(KafkaRuntime kafka, KafkaMappings mappings, StructSchema struct, Class<?> generated) {
         this.kafka = kafka;
         this.constructor = Reflection.constructor(generated);
         this.unknownTaggedFields = Reflection.method(generated, "unknownTaggedFields", 0);
+        this.deleted = struct.fields().stream()
+                .filter(field -> field.versions().isNone())
+                .toList();
         this.properties = struct.fields().stream()
+                .filter(field -> !deleted.contains(field))
                 .map(field -> property(field, generated, mappings))
                 .toList();
     }
@@ -51,6 +59,12 @@ final class KafkaStructMapping implements Mapping {
             return null;
         }
         StructValue struct = (StructValue) value;
+        for (FieldSchema field : deleted) {
+            // What Kafka does for any field that a version lacks.
+            if (!field.ignorable() && !SchemaDefaults.isDefault(field, struct.get(field.name()))) {
+                throw new RefusedException("a value for the deleted field " + field.name());
+            }
+        }
         Object java = fresh();
         for (Property property : properties) {
             Reflection.invoke(property.setter(), java, property.mapping().toJava(struct.get(property.name())));
@@ -69,6 +83,7 @@ final class KafkaStructMapping implements Mapping {
         for (Property property : properties) {
             fields.put(property.name(), property.mapping().toValue(Reflection.invoke(property.getter(), java)));
         }
+        deleted.forEach(field -> fields.put(field.name(), SchemaDefaults.of(field)));
         SortedMap<Integer, Bytes> tags = new TreeMap<>();
         for (Object raw : rawTaggedFields(java)) {
             tags.put(kafka.tagOf(raw), kafka.dataOf(raw));
