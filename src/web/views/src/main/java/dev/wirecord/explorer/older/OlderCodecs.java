@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 /** Codecs for the Kafka 3.9 requests and responses that have versions which were later removed. */
 final class OlderCodecs implements CodecProvider {
 
-    private static final String TODAY = Releases.names().get(Releases.names().size() - 1);
-
     private final List<SchemaCodec> codecs = Releases.apis(OlderKafka.RELEASE).stream()
             .filter(OlderCodecs::hasLostVersions)
             .map(ReleasedApi::name)
@@ -27,7 +25,7 @@ final class OlderCodecs implements CodecProvider {
             .toList();
 
     private static boolean hasLostVersions(ReleasedApi api) {
-        return Releases.api(api.name(), TODAY)
+        return Releases.api(api.name(), Releases.BASELINE)
                 .filter(today -> today.versions().contains(api.versions()))
                 .isEmpty();
     }

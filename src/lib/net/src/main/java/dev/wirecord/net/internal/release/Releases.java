@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
 /** The API versions of each Kafka release. Patch releases count as one, because they rarely differ. */
 public final class Releases {
 
+    /** The release of wirecord-catalog, which the libraries and the command are compiled against. The table may have later ones. */
+    public static final String BASELINE = "4.4";
+
     private static final String INDENT = "  ";
 
     private static final List<String> LINES = readLines();
