@@ -39,6 +39,7 @@
     <module>src/lib/testing</module>
     <module>src/it/api</module>
     <module>src/it/properties</module>
+    <module>src/it/upgrade</module>
     <module>src/jmh</module>
     <module>src/it</module>
     <module>src/it/net</module>
@@ -75,6 +76,9 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- What src/it/upgrade checks the tables of Kafka facts against. A Kafka upgrade changes these two, not kafka.version. -->
+    <newest-catalog>wirecord-catalog</newest-catalog>
+    <newest-kafka.version>4.4.0</newest-kafka.version>
     <!-- The last version before 4.0 dropped what brokers older than 2.1 speak. -->
     <older-kafka.version>3.9.1</older-kafka.version>
     <!-- The versions that kafka-clients has, as most programs get theirs from there. -->

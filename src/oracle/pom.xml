@@ -28,7 +28,12 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-testing</artifactId>
     </dependency>
-    <!-- Reached by reflection only, so that another version of it can stand behind another class loader. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Its message classes are reached by reflection, so that another version of it can stand behind another class loader. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.BrokerAddresses;
@@ -14,14 +13,8 @@ import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -146,69 +139,6 @@ class BrokerAddressesTest {
         frame.limit(frame.limit() - 1).putInt(0, frame.limit() - Integer.BYTES);
 
         assertThrows(MalformedMessageException.class, () -> addresses.replace(exchange.id(), frame));
-    }
-
-    /** A new address in a new Kafka has to be looked at: do clients connect to it? */
-    @Test
-    void allHostsAreEitherReplacedOrKnownToBeSomethingElse() {
-        Set<String> hosts = new TreeSet<>();
-        for (Api api : registry.apis()) {
-            api.request().filter(entry -> !entry.versions().isNone()).ifPresent(entry -> {
-                collect(registry.request(api.apiKey()).schema(), hosts);
-                MessageSchema response = registry.response(api.apiKey()).schema();
-                if (!BrokerAddresses.areIn(api.apiKey())) {
-                    collect(response, hosts);
-                }
-            });
-        }
-
-        Map<String, String> others = Map.ofEntries(
-                Map.entry("AddRaftVoterRequest.Host", "a controller that joins"),
-                Map.entry("BeginQuorumEpochRequest.Host", "the controller that asks"),
-                Map.entry("BrokerRegistrationRequest.Host", "the broker that asks"),
-                Map.entry("ConsumerGroupDescribeResponse.ClientHost", "a client"),
-                Map.entry("ControllerRegistrationRequest.Host", "the controller that asks"),
-                Map.entry("CreateAclsRequest.Host", "a client"),
-                Map.entry("DeleteAclsRequest.HostFilter", "clients"),
-                Map.entry("DeleteAclsResponse.Host", "a client"),
-                Map.entry("DescribeAclsRequest.HostFilter", "clients"),
-                Map.entry("DescribeAclsResponse.Host", "a client"),
-                Map.entry("DescribeGroupsResponse.ClientHost", "a client"),
-                Map.entry("EndQuorumEpochRequest.Host", "the controller that asks"),
-                Map.entry("EnvelopeRequest.ClientHostAddress", "a client"),
-                Map.entry("ShareGroupDescribeResponse.ClientHost", "a client"),
-                Map.entry("StreamsGroupDescribeResponse.ClientHost", "a client"),
-                Map.entry("StreamsGroupDescribeResponse.Host", "a client that answers others"),
-                Map.entry("StreamsGroupHeartbeatRequest.Host", "a client that answers others"),
-                Map.entry("StreamsGroupHeartbeatResponse.Host", "a client that answers others"),
-                Map.entry("UpdateRaftVoterRequest.Host", "the controller that asks"));
-        assertEquals(new TreeSet<>(others.keySet()), hosts);
-    }
-
-    @Test
-    void whatIsReplacedHasAnAddressInItsSchema() {
-        for (Api api : registry.apis()) {
-            if (BrokerAddresses.areIn(api.apiKey())) {
-                Set<String> hosts = new TreeSet<>();
-                collect(registry.response(api.apiKey()).schema(), hosts);
-                assertEquals(Set.of(api.name() + "Response.Host"), hosts);
-            }
-        }
-    }
-
-    private static void collect(MessageSchema message, Set<String> hosts) {
-        collect(message.name(), message.body(), hosts);
-    }
-
-    private static void collect(String message, StructSchema struct, Set<String> hosts) {
-        for (FieldSchema field : struct.fields()) {
-            StructSchema parts = field.struct();
-            if (parts != null) {
-                collect(message, parts, hosts);
-            } else if (field.name().contains("Host")) {
-                hosts.add(message + "." + field.name());
-            }
-        }
     }
 
     private ByteBufferAccessor replace(int apiKey, int version, Message answer) {

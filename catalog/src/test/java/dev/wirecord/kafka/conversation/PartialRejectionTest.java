@@ -17,6 +17,8 @@ import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.kafka.KafkaCodecs;
+import dev.wirecord.oracle.KafkaErrorResponse;
+import dev.wirecord.oracle.draw.TwoOfEach;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
@@ -127,7 +129,7 @@ class PartialRejectionTest {
         assertFalse(forwarded.isEmpty(), what);
         assertTrue(ENTITIES.list(request).containsAll(forwarded), what);
 
-        ByteBuffer body = requireNonNull(KafkaAnswer.toFailed(
+        ByteBuffer body = requireNonNull(KafkaErrorResponse.body(
                 header.apiKey().id, header.apiVersion(), bytes(body(remaining.get())), Errors.REQUEST_TIMED_OUT));
         ByteBuffer received = response(header, body);
         ByteBuffer merged = rejection.merge(received);

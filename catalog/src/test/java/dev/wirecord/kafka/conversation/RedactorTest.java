@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
@@ -16,17 +14,11 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
@@ -305,59 +297,6 @@ class RedactorTest {
                 .put(header)
                 .put(SECRET_BYTES)
                 .flip());
-    }
-
-    /** What can be secret is bytes, so a new field of bytes in a new Kafka has to be looked at. */
-    @Test
-    void allBytesAreEitherHiddenOrKnownToBeHarmless() {
-        Set<String> bytes = new TreeSet<>();
-        for (Api api : registry.apis()) {
-            api.request().filter(entry -> !entry.versions().isNone()).ifPresent(entry -> {
-                collect(registry.request(api.apiKey()), bytes);
-                collect(registry.response(api.apiKey()), bytes);
-            });
-        }
-
-        Map<String, String> harmless = Map.of(
-                "DescribeGroupsResponse.MemberAssignment", "partitions",
-                "DescribeGroupsResponse.MemberMetadata", "topics",
-                "EnvelopeRequest.ClientHostAddress", "an address",
-                "EnvelopeRequest.RequestPrincipal", "a name",
-                "JoinGroupRequest.Metadata", "topics",
-                "JoinGroupResponse.Metadata", "topics",
-                "PushTelemetryRequest.Metrics", "numbers",
-                "SyncGroupRequest.Assignment", "partitions",
-                "SyncGroupResponse.Assignment", "partitions");
-        Set<String> hidden = new TreeSet<>(bytes);
-        hidden.removeAll(harmless.keySet());
-        assertEquals(
-                Set.of(
-                        "AlterUserScramCredentialsRequest.Salt",
-                        "AlterUserScramCredentialsRequest.SaltedPassword",
-                        "CreateDelegationTokenResponse.Hmac",
-                        "DescribeDelegationTokenResponse.Hmac",
-                        "EnvelopeRequest.RequestData",
-                        "EnvelopeResponse.ResponseData",
-                        "ExpireDelegationTokenRequest.Hmac",
-                        "RenewDelegationTokenRequest.Hmac",
-                        "SaslAuthenticateRequest.AuthBytes",
-                        "SaslAuthenticateResponse.AuthBytes"),
-                hidden);
-    }
-
-    private static void collect(MessageCodec<?> codec, Set<String> bytes) {
-        collect(codec.schema().name(), codec.schema().body(), bytes);
-    }
-
-    private static void collect(String message, StructSchema struct, Set<String> bytes) {
-        for (FieldSchema field : struct.fields()) {
-            StructSchema parts = field.struct();
-            if (parts != null) {
-                collect(message, parts, bytes);
-            } else if (field.type() == ScalarType.BYTES) {
-                bytes.add(message + "." + field.name());
-            }
-        }
     }
 
     private Exchange request(String name, int version, Message message) {

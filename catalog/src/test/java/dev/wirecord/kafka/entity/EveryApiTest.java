@@ -57,12 +57,6 @@ class EveryApiTest {
 
         assertEquals(Set.of(), unclassified, "add these fields to EntityFields or to " + OtherFields.FILE);
         assertEquals(declared, withValue, "the samples must give every field a value");
-        assertEquals(
-                List.of(),
-                OtherFields.ALL.stream()
-                        .filter(field -> !declared.contains(field))
-                        .toList(),
-                "remove these fields from " + OtherFields.FILE);
     }
 
     @Test

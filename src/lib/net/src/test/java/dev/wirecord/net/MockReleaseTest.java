@@ -11,6 +11,7 @@ import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ShareGroupHeartbeatRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.internal.release.Releases;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -75,7 +76,7 @@ class MockReleaseTest {
     }
 
     @Test
-    void theLatestReleaseCapsNothing() throws Exception {
+    void theDefaultIsKafka44() throws Exception {
         try (MockBroker latest = MockBroker.start();
                 MockBroker capped = MockBroker.builder().release("4.4").start()) {
             assertEquals(offer(latest, 4), offer(capped, 4));
@@ -150,7 +151,9 @@ class MockReleaseTest {
     @ValueSource(strings = {"", "3", "3.10", "3.6.x", "0.10.2", "9.0"})
     void unknownReleasesAreRejected(String release) {
         assertEquals(
-                "release must be a Kafka release from 0.11 to 4.4, such as 3.6 or 3.6.1, but was \"" + release + "\"",
+                "release must be a Kafka release from 0.11 to "
+                        + Releases.names().get(Releases.names().size() - 1) + ", such as 3.6 or 3.6.1, but was \""
+                        + release + "\"",
                 assertThrows(
                                 IllegalArgumentException.class,
                                 () -> MockBroker.builder().release(release))

@@ -7,6 +7,7 @@ import dev.wirecord.kafka.AlterConfigsRequestBuilder;
 import dev.wirecord.kafka.AlterConfigsRequest_AlterConfigsResourceBuilder;
 import dev.wirecord.kafka.AlterConfigsRequest_AlterableConfigBuilder;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.clients.NewerConfigs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -75,6 +76,7 @@ class OptionsAgreeTest {
         Await.changes(admin);
         return admin.describeConfigs(Set.of(resource), options).all().get().values().stream()
                 .flatMap(config -> config.entries().stream())
+                .filter(entry -> !NewerConfigs.contains(entry.name()))
                 // With eligible leader replicas, Kafka 4.4 sets it for the cluster, so that topics have it from there.
                 .filter(entry -> resource.type() == ConfigResource.Type.BROKER
                         || !entry.name().equals("min.insync.replicas"))

@@ -3,6 +3,7 @@ package dev.wirecord.net.raw;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.wirecord.net.clients.NewerConfigs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,6 +69,8 @@ final class Responses {
         if (value.isArray()) {
             List<JsonNode> elements = new ArrayList<>();
             value.forEach(element -> elements.add(normalize(api, field, element)));
+            elements.removeIf(element -> field.equals("configs")
+                    && NewerConfigs.contains(element.path("name").asText()));
             if (!field.equals("records") && !field.equals("synonyms")) {
                 // Kafka lists most things in hash order.
                 elements.sort(Comparator.comparing(JsonNode::toString));

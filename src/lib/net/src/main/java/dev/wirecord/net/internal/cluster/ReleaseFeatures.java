@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The features of a new KRaft cluster, by Kafka release. */
-final class ReleaseFeatures {
+public final class ReleaseFeatures {
 
     private record Change(String release, String name, int minLevel, int level) {}
 
@@ -37,7 +37,8 @@ final class ReleaseFeatures {
 
     private ReleaseFeatures() {}
 
-    static List<Feature> of(ReleaseCap release) {
+    /** Returns the features of a release, with their default levels. */
+    public static List<Feature> of(ReleaseCap release) {
         Map<String, Feature> features = new LinkedHashMap<>();
         for (Change change : CHANGES) {
             if (release.isAtLeast(change.release())) {

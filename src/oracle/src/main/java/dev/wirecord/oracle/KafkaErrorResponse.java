@@ -1,4 +1,4 @@
-package dev.wirecord.kafka.conversation;
+package dev.wirecord.oracle;
 
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -7,14 +7,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.jspecify.annotations.Nullable;
 
-/** What kafka-clients answers when a request fails. */
-final class KafkaAnswer {
+/** Creates the response that kafka-clients builds for a failed request. */
+public final class KafkaErrorResponse {
 
-    private KafkaAnswer() {}
+    private KafkaErrorResponse() {}
 
-    /** The body of the response, or null where there is none. */
-    static ByteBuffer toFailed(int apiKey, int version, byte[] request, Errors error) {
+    /** Returns the body of the response, or null if there is none. */
+    public static @Nullable ByteBuffer body(int apiKey, int version, byte[] request, Errors error) {
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         ApiKeys.forId(apiKey), (short) version, new ByteBufferAccessor(ByteBuffer.wrap(request)))
                 .request;

@@ -1,4 +1,4 @@
-package dev.wirecord.kafka.conversation;
+package dev.wirecord.oracle.draw;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueWriter;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Requests whose arrays have two elements, and whose names and numbers are all different. */
-final class TwoOfEach {
+public final class TwoOfEach {
 
     private final int version;
     private int last;
@@ -25,7 +25,8 @@ final class TwoOfEach {
         this.version = version;
     }
 
-    static byte[] request(MessageSchema request, int version) {
+    /** Returns the body of a request. */
+    public static byte[] request(MessageSchema request, int version) {
         return ValueWriter.write(request, version, new TwoOfEach(version).struct(request.body()));
     }
 

@@ -1,4 +1,4 @@
-package dev.wirecord.kafka.conversation;
+package dev.wirecord.upgrade;
 
 import dev.wirecord.explain.FieldValues;
 import java.util.Comparator;
