@@ -82,6 +82,7 @@
             <pomExclude>netty41/pom.xml</pomExclude>
             <pomExclude>springboot/pom.xml</pomExclude>
             <pomExclude>topics/pom.xml</pomExclude>
+            <pomExclude>upgrade/pom.xml</pomExclude>
           </pomExcludes>
           <cloneProjectsTo>${it.directory}/target/it</cloneProjectsTo>
           <!-- A repository of their own, which takes what it can from the one of this build. -->

@@ -66,6 +66,7 @@
             <pomInclude>netty41/pom.xml</pomInclude>
             <pomInclude>springboot/pom.xml</pomInclude>
             <pomInclude>topics/pom.xml</pomInclude>
+            <pomInclude>upgrade/pom.xml</pomInclude>
           </pomIncludes>
         </configuration>
       </plugin>
