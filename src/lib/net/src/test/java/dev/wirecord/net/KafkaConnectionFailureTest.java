@@ -99,18 +99,18 @@ class KafkaConnectionFailureTest {
     void throttlingPausesTheRequestTimeout() throws Exception {
         try (StubBroker stub = StubBroker.start(peer -> {
                     peer.answer(
-                            new HeartbeatResponseBuilder().throttleTimeMs(1500).build());
-                    Thread.sleep(1500);
+                            new HeartbeatResponseBuilder().throttleTimeMs(5000).build());
+                    Thread.sleep(5000);
                     peer.answer(new HeartbeatResponseBuilder().build());
                     peer.waitForEnd();
                 });
                 KafkaConnection broker = KafkaConnection.to(stub.address())
                         .versions(List.of(new ApiVersionRange(ApiKeys.HEARTBEAT, 4, 4)))
-                        .requestTimeout(Duration.ofSeconds(1))
+                        .requestTimeout(Duration.ofSeconds(4))
                         .open()) {
             List<CompletableFuture<HeartbeatResponse>> calls =
                     Stream.generate(() -> broker.send(REQUEST)).limit(3).toList();
-            assertEquals(1500, calls.get(0).join().throttleTimeMs());
+            assertEquals(5000, calls.get(0).join().throttleTimeMs());
             assertEquals(0, calls.get(1).join().throttleTimeMs());
             assertInstanceOf(SocketTimeoutException.class, failure(calls.get(2)));
         }

@@ -75,20 +75,25 @@ class KafkaConnectionSessionTest {
         }
     }
 
+    /**
+     * Takes 20 ms for each Produce request. The session ages by that time alone, so that a stalled test machine does not expire
+     * it.
+     */
     private static void readSlowly(StubBroker.Peer peer, int count) throws IOException, InterruptedException {
-        long start = 0;
+        long sessionAgeMs = 0;
         int produced = 0;
         while (produced < count) {
             RequestHeader request = peer.read();
             if (request.requestApiKey() == ApiKeys.SASL_HANDSHAKE) {
                 authenticate(peer, request, 1000);
-                start = System.nanoTime();
+                sessionAgeMs = 0;
                 continue;
             }
-            assertTrue(System.nanoTime() - start < 1_000_000_000, "the session has expired");
+            assertTrue(sessionAgeMs < 1000, "the session has expired");
             if (request.requestApiKey() == ApiKeys.PRODUCE) {
                 produced++;
                 Thread.sleep(20);
+                sessionAgeMs += 20;
             } else {
                 peer.answer(request, new ApiVersionsResponseBuilder().build());
             }

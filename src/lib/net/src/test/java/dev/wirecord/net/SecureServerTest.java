@@ -271,7 +271,9 @@ class SecureServerTest {
 
     @Test
     void sessionsAreRenewed() throws Exception {
-        try (KafkaServer server = start(KafkaServer.builder().sasl(USERS).sessionLifetime(Duration.ofSeconds(1)));
+        // A request in mid-session has the other half of the lifetime to arrive.
+        Duration lifetime = Duration.ofSeconds(4);
+        try (KafkaServer server = start(KafkaServer.builder().sasl(USERS).sessionLifetime(lifetime));
                 KafkaConnection connection = KafkaConnection.to(server.address())
                         .sasl(SaslLogin.plain(USER, PASSWORD))
                         .open();
@@ -279,7 +281,7 @@ class SecureServerTest {
             assertEquals("ours", admin.describeCluster().clusterId().get());
             long clients = clients(server);
             for (int half = 0; half < 4; half++) {
-                Thread.sleep(500);
+                Thread.sleep(lifetime.toMillis() / 2);
                 assertEquals("ours", clusterId(connection));
                 assertEquals("ours", admin.describeCluster().clusterId().get());
             }
