@@ -577,6 +577,16 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- CONTRIBUTING.md lists what this leaves out. -->
+      <id>quick</id>
+      <properties>
+        <excludedGroups>broker,browser,slow</excludedGroups>
+        <!-- An argument cannot be empty, so these repeat another one. -->
+        <checks.main>-XDcompilePolicy=simple</checks.main>
+        <checks.test>-XDcompilePolicy=simple</checks.test>
+      </properties>
+    </profile>
+    <profile>
       <!-- Who only installs need not wait for what checks the sources. -->
       <id>unchecked</id>
       <activation>

@@ -29,6 +29,10 @@
       <artifactId>wirecord-testing</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-test-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

@@ -13,10 +13,21 @@
 
   <artifactId>wirecord-test-support</artifactId>
   <name>Wirecord test support</name>
-  <description>Reads the repository's manual and sources for tests. Not published.</description>
+  <description>Reads the repository's manual and sources for tests, and checks their tags. Not published.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.openqa.selenium.Keys;
 
 /** Pages are legible, in both themes and on a phone, and ask nobody for anything. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class AppearanceTest {
 
     private static final List<String> PAGES = List.of(

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.browser;
 
+import dev.wirecord.support.TagGuard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,7 @@ final class Browser {
 
     /** The browser, as a person opens it: a wide window, light, with scripts. */
     static synchronized Browser shared() {
+        TagGuard.require("browser");
         if (shared == null) {
             shared = open();
             shared.resize(WIDTH, HEIGHT);

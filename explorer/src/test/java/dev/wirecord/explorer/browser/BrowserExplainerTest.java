@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.openqa.selenium.Keys;
 
 /** The explainer in Chromium, on a page that is opened as a file, against the one that runs here. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class BrowserExplainerTest {
 
     /** The code that a page loads, compressed as servers send it. The schemas grow with Kafka, and are not counted. */

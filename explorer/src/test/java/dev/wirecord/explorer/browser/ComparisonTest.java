@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What changed between two versions. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class ComparisonTest {
 
     private static final Browser browser = Browser.shared();

@@ -16,12 +16,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests decoded records on the timeline page, with a version-prefixed message that kafka-clients can write. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class DecodedRecordsTest {
 
     @TempDir

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** The list of all APIs, and finding one in it. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class IndexTest {
 
     private static final Browser browser = Browser.shared();

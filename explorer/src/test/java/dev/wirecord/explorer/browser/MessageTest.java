@@ -11,6 +11,7 @@ import dev.wirecord.explorer.input.BytesText;
 import dev.wirecord.explorer.input.InputException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.openqa.selenium.WebElement;
 
 /** The page of one version, whose bytes, rows and lines show each other. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class MessageTest {
 
     private static final Browser browser = Browser.shared();

@@ -7,12 +7,14 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.serve.PageServer;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** Finding fields, errors and proposals, in a folder and on a server. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class SearchTest {
 
     private static final Browser browser = Browser.shared();

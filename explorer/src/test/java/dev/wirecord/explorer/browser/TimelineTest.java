@@ -17,6 +17,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.openqa.selenium.Keys;
 
 /** The pages of what a producer of kafka-clients and a broker say when the first attempt fails, opened as files. */
 @ExtendWith(InstalledBrowser.class)
+@Tag("browser")
 class TimelineTest {
 
     private static final String ROWS = ".row";

@@ -18,9 +18,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Apache Kafka understands what our codecs write, and they understand what it answers. */
+@Tag("broker")
 class RealBrokerTest {
 
     private static KafkaBroker broker;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Sends the same {@link SaslScript} to a real broker, the server and the mock. Error 33 is UNSUPPORTED_SASL_MECHANISM, 34
  * ILLEGAL_SASL_STATE, 35 UNSUPPORTED_VERSION and 58 SASL_AUTHENTICATION_FAILED.
  */
+@Tag("broker")
 class AuthenticationAgreesTest {
     private static final Map<String, Duration> LIFETIMES =
             Map.of("unlimited", Duration.ZERO, "long", Duration.ofHours(1), "short", Duration.ofMillis(100));

@@ -58,11 +58,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients see the same whether {@link Filter#authorize} denies a topic or group, or an ACL of a real broker does. */
+@Tag("broker")
 class AuthorizeAgreesTest {
     private static final String OPEN = "open";
     private static final String BY_ACL = "acl";

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Kafka's clients of 4.4 and of 3.9 see through the proxy what they see without it. Every frame that they and the broker send is
  * decoded, and gives the same bytes when it is encoded again.
  */
+@Tag("broker")
 class ClientsThroughProxyTest {
 
     private static KafkaBroker broker;

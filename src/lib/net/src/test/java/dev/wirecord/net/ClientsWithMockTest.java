@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's clients of 4.4, 3.9 and 2.3 see with the mock what they see with a broker. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("broker")
 class ClientsWithMockTest {
 
     private static KafkaBroker broker;

@@ -17,10 +17,12 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The mock answers heartbeats of consumer groups as a broker of Kafka 4.4.0 does, right or wrong. */
+@Tag("broker")
 class ConsumerHeartbeatsAgreeTest {
 
     @RegisterExtension

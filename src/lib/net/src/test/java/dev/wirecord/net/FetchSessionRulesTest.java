@@ -29,6 +29,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule for one topic reaches consumers whose fetch sessions began before it, on the mock and in front of a real broker. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("broker")
 class FetchSessionRulesTest {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final StringDeserializer TEXT = new StringDeserializer();

@@ -42,11 +42,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Passes the results of {@link Records#filter} and {@link Records#map} to a real broker and Kafka's consumer. */
+@Tag("broker")
 class FilteredRecordsTest {
 
     private static final int NOT_IDEMPOTENT = -1;

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The mock answers requests about groups as a broker of Kafka 4.4.0 does, right or wrong, in all versions. */
+@Tag("broker")
 class GroupRequestsAgreeTest {
 
     @RegisterExtension

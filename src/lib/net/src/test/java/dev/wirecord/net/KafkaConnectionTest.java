@@ -68,10 +68,12 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClientProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls to a real broker, with TLS and logins. */
+@Tag("broker")
 class KafkaConnectionTest {
 
     private static final MetadataRequest ALL =

@@ -37,11 +37,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kafka's own clients and a real broker, with the proxy between them. */
+@Tag("broker")
 class KafkaProxyTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

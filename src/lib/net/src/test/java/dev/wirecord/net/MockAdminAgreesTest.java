@@ -38,10 +38,12 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's admin client gets the same results and errors from the mock as from a broker of Kafka 4.4.0. */
+@Tag("broker")
 class MockAdminAgreesTest {
 
     @RegisterExtension

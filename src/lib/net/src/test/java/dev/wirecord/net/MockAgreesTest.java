@@ -25,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's own clients see the same with the mock as with a broker of Kafka 4.4.0. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("broker")
 class MockAgreesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -72,6 +73,7 @@ class MockBrokerConfigTest {
     }
 
     @Test
+    @Tag("broker")
     void staticConfigsAreDescribedAndBoundGroupConfigsAsInKafka() throws Exception {
         try (MockBroker kafka = builder(SHARED).start()) {
             assertIterableEquals(observe(SharedBroker.get().bootstrapServers()), observe(kafka.address()));
@@ -160,6 +162,7 @@ class MockBrokerConfigTest {
     }
 
     @Test
+    @Tag("broker")
     void delayedAutoCreationRespondsAsKafkaDoes() throws Exception {
         try (MockBroker kafka = MockBroker.builder().delayAutoCreation(true).start();
                 KafkaConnection mock = KafkaConnection.open(kafka.address());

@@ -22,10 +22,12 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Options of topics, groups and brokers are the same in the mock as in a broker of Kafka 4.4.0, and are changed in the same way. */
+@Tag("broker")
 class OptionsAgreeTest {
 
     @RegisterExtension

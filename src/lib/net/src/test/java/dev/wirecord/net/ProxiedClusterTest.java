@@ -36,9 +36,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three real brokers behind a proxy, with Kafka's own clients. */
+@Tag("broker")
 class ProxiedClusterTest {
 
     private static final int PARTITIONS = 3;

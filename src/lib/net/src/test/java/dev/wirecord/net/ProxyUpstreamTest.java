@@ -50,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -324,6 +325,7 @@ class ProxyUpstreamTest {
     }
 
     @Test
+    @Tag("broker")
     void aNewerApiVersionsIsNegotiatedDownAndNarrowed() throws Exception {
         int newest = org.apache.kafka.common.protocol.ApiKeys.API_VERSIONS.latestVersion();
         int newestMetadata = org.apache.kafka.common.protocol.ApiKeys.METADATA.latestVersion();

@@ -36,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,6 +65,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("broker")
     void aFetchDoesNotSeeALaterProduce(Target target) throws Exception {
         try (RawClient client = connect(target)) {
             client.add(VERSION, longPoll())
@@ -79,6 +81,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("broker")
     void responsesAreSentAfterAHalfClose(Target target) throws Exception {
         try (RawClient client = connect(target)) {
             client.repeat(2, VERSION, longPoll()).send().socket().shutdownOutput();
@@ -89,6 +92,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("broker")
     void responsesAreSentBeforeABadFrameClosesTheConnection(Target target) throws Exception {
         // A negative size, a frame too short for a header, an unknown API, and a Metadata request without a body.
         for (String bad :

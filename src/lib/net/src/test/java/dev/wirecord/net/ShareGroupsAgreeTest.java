@@ -30,10 +30,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Members of share groups see the same with the mock as with a broker of Kafka 4.4.0. */
+@Tag("broker")
 class ShareGroupsAgreeTest {
 
     /** Brokers want the ids of members to be those of Kafka's Uuid. */

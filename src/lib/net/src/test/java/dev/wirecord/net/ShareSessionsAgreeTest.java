@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Share sessions and their record locks end in the mock as in Kafka 4.4.0, in each version of ShareFetch and ShareAcknowledge. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("broker")
 class ShareSessionsAgreeTest {
 
     @RegisterExtension

@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.RecordDeserializationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class RollingUpgradeTest {
     }
 
     @Test
+    @Tag("broker")
     void newReadsOld() throws Exception {
         Object read = transfer(Generation.create(old, "p1", 2, TaggedFields.EMPTY), 0, current);
 
@@ -49,6 +51,7 @@ class RollingUpgradeTest {
     }
 
     @Test
+    @Tag("broker")
     void oldReadsNewTaggedFieldsAndWritesThemBack() throws Exception {
         Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, old);
         Object scanned = Generation.create(
@@ -61,6 +64,7 @@ class RollingUpgradeTest {
     }
 
     @Test
+    @Tag("broker")
     void oldSkipsNewTaggedFieldsWithoutTheComponent() throws Exception {
         Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, oldWithoutTaggedFields);
 
@@ -68,6 +72,7 @@ class RollingUpgradeTest {
     }
 
     @Test
+    @Tag("broker")
     void oldRejectsTheNewVersion() throws Exception {
         Object weighed = Generation.create(current, "p1", 2, 500, "");
 

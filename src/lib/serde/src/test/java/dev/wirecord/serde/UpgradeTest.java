@@ -28,6 +28,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Takes two instances of a Kafka Streams application and of a Spring listener through the rolling upgrade of serde.md, on
  * a real broker. The two generations of the record are the manual's, compiled separately against one wire lock.
  */
+@Tag("broker")
 class UpgradeTest {
 
     private static final int ORDERS = 100;

@@ -1,5 +1,6 @@
 package dev.wirecord.oracle.broker;
 
+import dev.wirecord.support.TagGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -94,6 +95,7 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     private static KafkaBroker start(Node node, Supplier<Ports> choice) {
+        TagGuard.require("broker");
         try {
             return startOn(node, choice.get());
         } catch (PortTakenException lostRace) {

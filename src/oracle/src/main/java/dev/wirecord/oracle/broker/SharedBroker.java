@@ -1,5 +1,6 @@
 package dev.wirecord.oracle.broker;
 
+import dev.wirecord.support.TagGuard;
 import java.util.Map;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Map;
  */
 public final class SharedBroker {
 
-    private static final KafkaBroker BROKER = KafkaBroker.start(Map.of(
+    private static final Map<String, String> CONFIG = Map.of(
             // Tests use old timestamps, so retention would delete their records.
             "log.initial.task.delay.ms", "3600000",
             // Each step of a rebalance waits for these, by default for up to five seconds.
@@ -18,12 +19,18 @@ public final class SharedBroker {
             "group.consumer.min.heartbeat.interval.ms", "200",
             "group.share.heartbeat.interval.ms", "200",
             "group.share.min.heartbeat.interval.ms", "200",
-            "transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000"));
+            "transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000");
+
+    /** Starts the broker only after the tag check, whose failure would otherwise break the class for all later tests. */
+    private static final class Holder {
+        static final KafkaBroker BROKER = KafkaBroker.start(CONFIG);
+    }
 
     private SharedBroker() {}
 
     /** Returns the running broker, which the caller must not stop or close. */
     public static KafkaBroker get() {
-        return BROKER;
+        TagGuard.require("broker");
+        return Holder.BROKER;
     }
 }

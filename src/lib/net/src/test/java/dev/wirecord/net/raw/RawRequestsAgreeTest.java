@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * listed in {@link Responses} or marked in the scenario.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("broker")
 class RawRequestsAgreeTest {
 
     /** The offered APIs without a scenario, with the reason. */

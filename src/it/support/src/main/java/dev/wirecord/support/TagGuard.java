@@ -1,0 +1,54 @@
+package dev.wirecord.support;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/**
+ * Fails a test that starts a broker or a browser without the tag that excludes it from the quick build. JUnit finds this listener
+ * as a service. Thread-safe.
+ */
+public final class TagGuard implements TestExecutionListener {
+
+    private static final Set<TestIdentifier> RUNNING = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Fails unless a running test or test class has the tag. Outside JUnit, as in a benchmark, it does nothing.
+     *
+     * <p>It accepts any running test, because timeouts and fixtures move a test's code to other threads.
+     */
+    public static void require(String tag) {
+        if (!RUNNING.isEmpty() && !isRunning(tag) && !isOnCaller(tag)) {
+            throw new AssertionError(
+                    "a test that uses a real %1$s must have @Tag(\"%1$s\"), so that -Pquick excludes it"
+                            .formatted(tag));
+        }
+    }
+
+    private static boolean isRunning(String tag) {
+        return RUNNING.stream().anyMatch(test -> test.getTags().contains(TestTag.create(tag)));
+    }
+
+    /** Checks the calling classes, because JUnit initializes static extensions before it reports their class as running. */
+    private static boolean isOnCaller(String tag) {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .flatMap(type -> Stream.of(type.getAnnotationsByType(Tag.class)))
+                        .anyMatch(found -> found.value().equals(tag)));
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        RUNNING.add(test);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        RUNNING.remove(test);
+    }
+}
