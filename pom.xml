@@ -61,6 +61,7 @@
          With C1 alone the code cache would shrink to 48 MB. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.timeout.mode>disabled_on_debug</test.timeout.mode>
+    <test.seeds.percent>100</test.seeds.percent>
 
     <auto-service.version>1.1.1</auto-service.version>
     <compile-testing.version>0.24.0</compile-testing.version>
@@ -476,6 +477,7 @@
             <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
               <wirecord.root>${maven.multiModuleProjectDirectory}</wirecord.root>
+              <test.seeds.percent>${test.seeds.percent}</test.seeds.percent>
             </systemPropertyVariables>
             <properties>
               <!-- A separate thread, because an interrupt ends neither a deadlock nor a socket read. -->
@@ -581,9 +583,11 @@
       <id>quick</id>
       <properties>
         <excludedGroups>broker,browser,slow</excludedGroups>
+        <test.seeds.percent>10</test.seeds.percent>
         <!-- An argument cannot be empty, so these repeat another one. -->
         <checks.main>-XDcompilePolicy=simple</checks.main>
         <checks.test>-XDcompilePolicy=simple</checks.test>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.testing.RoundTrip;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The catalog's codecs agree with kafka-clients, so the round-trip check must accept all of them. */
+@Tag("slow")
 class CatalogRoundTripTest {
 
     @Test

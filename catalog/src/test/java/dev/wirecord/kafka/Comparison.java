@@ -5,13 +5,14 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.oracle.Differential;
 import dev.wirecord.oracle.DifferentialResult;
 import dev.wirecord.oracle.bridge.KafkaLibrary;
+import dev.wirecord.support.Seeds;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Compares every codec of a provider with Kafka's class for the same message. */
 public final class Comparison {
 
-    private static final int INSTANCES = 200;
+    private static final int INSTANCES = Seeds.count(200);
 
     private Comparison() {}
 

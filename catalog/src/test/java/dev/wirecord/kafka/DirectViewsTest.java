@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Decoding in place gives the same values and errors as decoding a copy, for every message and version. */
@@ -53,6 +54,7 @@ class DirectViewsTest {
     }
 
     @Test
+    @Tag("slow")
     void truncatedBodiesHaveTheSameErrors() {
         forEachVersion((codec, version) -> {
             byte[] body = draw(codec, version, 0);

@@ -7,6 +7,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.oracle.DifferentialResult;
 import dev.wirecord.oracle.bridge.KafkaLibrary;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.support.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class KafkaClientsAgreeTest {
 
         System.out.println("Kafka 4.4: " + result);
         assertEquals(MESSAGE_VERSIONS, result.messageVersions());
-        assertTrue(result.instances() >= 200 * MESSAGE_VERSIONS, result::toString);
+        assertTrue(result.instances() >= Seeds.count(200) * MESSAGE_VERSIONS, result::toString);
         assertTrue(result.refused() > 0, result::toString);
         assertEquals(result.instances(), result.written() + result.refused());
     }

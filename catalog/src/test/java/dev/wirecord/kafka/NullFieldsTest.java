@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every component that no version allows to be null, null in turn, in every message and version: it is refused by its
  * name, and nothing of the message is written. A codec asks for most of these nulls only when the message has failed.
  */
+@Tag("slow")
 class NullFieldsTest {
 
     private static final int INSTANCES = 5;

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Every identifier in generated code can also name a package, type or component. The identifiers are collected from
  * generated code, so that new variables and imports are covered too.
  */
+@Tag("slow")
 class GeneratedIdentifiersTest {
 
     private static final String MESSAGE = """

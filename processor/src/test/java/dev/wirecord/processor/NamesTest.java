@@ -8,6 +8,7 @@ import dev.wirecord.processor.fixture.RoundTrips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -162,6 +163,7 @@ class NamesTest {
                 "HasNames",
                 "Default"
             })
+    @Tag("slow")
     void structsNamedLikeWhatIsGenerated(String name) {
         String inArrays = MESSAGE.replaceAll(".* (one|later|maybe),\n", "");
         RoundTrips.run(Compilations.compile(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import javax.annotation.processing.Processor;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class OtherProcessorsTest {
 
     /** As with {@code -processor}, by the names that there have always been. */
     @Test
+    @Tag("slow")
     void processorsThatAreNamedClaimTheirAnnotations() {
         List<Processor> named = List.of(new SchemasProcessor(), new CodecProcessor(), new ProviderProcessor());
         assertEquals(

@@ -12,9 +12,11 @@ import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What cannot be written is refused with the path of the value, wherever in the message it is. */
+@Tag("slow")
 class WriteErrorsTest {
 
     private static CompiledCode code;

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -76,6 +77,7 @@ class DecompressionLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GZIP", "ZSTD"})
+    @Tag("slow")
     void aBombIsRefusedAfterLittleWork(Compression compression) {
         Records bomb = zeros(compression, 200 * MIB);
 
@@ -156,6 +158,7 @@ class DecompressionLimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aBatchThatIsReadAgainCountsOnce() {
         RecordBatch batch = zeros(Compression.GZIP, 60 * MIB).iterator().next();
 

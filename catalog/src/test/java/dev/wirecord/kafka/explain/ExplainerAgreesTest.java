@@ -24,6 +24,7 @@ import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
 import dev.wirecord.oracle.value.StructValue;
+import dev.wirecord.support.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,8 +42,8 @@ import org.junit.jupiter.api.Test;
 class ExplainerAgreesTest {
 
     private static final int MESSAGE_VERSIONS = 744;
-    private static final int INSTANCES = 20;
-    private static final int CORRUPTIONS = 20;
+    private static final int INSTANCES = Seeds.count(20);
+    private static final int CORRUPTIONS = Seeds.count(20);
     private static final int LONGEST_TO_CUT = 300;
     private static final int OTHERS = 200;
 
@@ -70,6 +72,7 @@ class ExplainerAgreesTest {
     }
 
     @Test
+    @Tag("slow")
     void bytesCutShortFailAtTheSamePlaceForTheSameReason() {
         forEachVersion((message, version) -> {
             byte[] bytes = draw(message, version, 0);
@@ -93,7 +96,7 @@ class ExplainerAgreesTest {
             }
         });
 
-        assertTrue(refused.get() > MESSAGE_VERSIONS, "hardly anything was refused: " + refused);
+        assertTrue(refused.get() > Seeds.count(MESSAGE_VERSIONS), "hardly anything was refused: " + refused);
     }
 
     /** Whether the bytes were read. */

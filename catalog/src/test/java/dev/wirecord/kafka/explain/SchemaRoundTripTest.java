@@ -24,10 +24,12 @@ import javax.annotation.processing.Processor;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the printer prints is a schema that can be imported, and gives the schema that was printed. */
+@Tag("slow")
 class SchemaRoundTripTest {
 
     private static final String PACKAGE = "org.example.printed";

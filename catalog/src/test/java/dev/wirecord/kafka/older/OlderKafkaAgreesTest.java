@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every message of Kafka 3.9 in every version, against the classes of that version, in a class loader of their own. */
+@Tag("slow")
 class OlderKafkaAgreesTest {
 
     private final List<MessageCodec<?>> codecs = Comparison.codecs(new KafkaCodecs());

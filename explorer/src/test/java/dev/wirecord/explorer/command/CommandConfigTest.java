@@ -32,6 +32,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --command-config}. Files in Java's form also go to Kafka's admin client, which must have the same outcome. */
+@Tag("slow")
 class CommandConfigTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class CustomSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void aMessageNamedLikeAnApiStaysSeparate(@TempDir Path classes) throws IOException {
         Shop.compile(classes, "Heartbeat");
         Run.of("site", "-cp", classes.toString(), "-o", pages.toString()).expect(0);

@@ -23,6 +23,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -176,6 +177,7 @@ class ExplainCommandTest {
 
     /** Each explanation with a copy of all that follows would take 7 GB. */
     @Test
+    @Tag("slow")
     void keepsTheBytesOfManyFramesOnce(@TempDir Path folder) throws IOException {
         int count = 20_000;
         ByteBuffer frames = ByteBuffer.allocate(count * HEARTBEAT.length);
@@ -332,6 +334,7 @@ class ExplainCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void showsTheEndsOfLongMessages(@TempDir Path folder) throws IOException {
         String file = Files.write(folder.resolve("long.bin"), groups(100_000)).toString();
         String out = Run.of("explain", "-f", file).expect(0).out();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -106,6 +107,7 @@ class PackagedIT {
     }
 
     @Test
+    @Tag("slow")
     void theEnvironmentHasThePassword() throws Exception {
         try (KafkaServer server = KafkaServer.builder()
                 .sasl(SaslUsers.of(Map.of("alice", "s3cret")))
@@ -148,6 +150,7 @@ class PackagedIT {
                 "site -o site"
             })
     @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
     void aFullDiskIsAnError(String arguments, @TempDir Path folder) throws Exception {
         String command = "cd " + folder + " && " + LAUNCHER + " " + arguments + " > /dev/full";
         Run run = run(Map.of(), REQUEST, "sh", "-c", command).expect(1);
@@ -156,6 +159,7 @@ class PackagedIT {
     }
 
     @Test
+    @Tag("slow")
     void aReaderThatHasEnoughIsNone() throws Exception {
         // The pipe holds less than the schemas of all versions.
         String command = LAUNCHER + " versions Fetch --json | head -n 1; " + LAUNCHER + " apis --json | true";
@@ -166,6 +170,7 @@ class PackagedIT {
     }
 
     @Test
+    @Tag("slow")
     void argumentsAreReadInAnyLocale() throws Exception {
         String json = "{\"clientSoftwareName\": \"\u00fc\", \"clientSoftwareVersion\": \"\"}";
         // Arguments of a child process are in the encoding of this one, and a script's are not.
@@ -192,6 +197,7 @@ class PackagedIT {
     }
 
     @Test
+    @Tag("slow")
     void aTildeIsTheHomeFolder(@TempDir Path home) throws Exception {
         Map<String, String> environment = Map.of("HOME", home.toString());
         String encode = LAUNCHER + " encode ApiVersions -v 0 {} --frame --client-id test --correlation-id 7";

@@ -16,10 +16,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code wirecord proxy} in its own JVM, because signals and pipes belong to a process. */
+@Tag("slow")
 class ProxyProcessTest {
 
     private static final int TIMEOUT_MS = 60_000;

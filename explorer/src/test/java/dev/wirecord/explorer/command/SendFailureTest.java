@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people are told to do when there is no answer. */
@@ -54,6 +55,7 @@ class SendFailureTest {
     }
 
     @Test
+    @Tag("slow")
     void aBrokerThatDoesNotAnswer() {
         try (KafkaServer server = KafkaServer.start()) {
             server.on(HeartbeatRequest.class).answerLater(request -> new CompletableFuture<>());

@@ -15,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records real consumers through {@code wirecord proxy}, and checks the summary against what they did. */
+@Tag("slow")
 class SummaryOfClientsTest {
 
     @ParameterizedTest

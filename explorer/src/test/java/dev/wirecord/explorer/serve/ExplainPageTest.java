@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -238,6 +239,7 @@ class ExplainPageTest {
     }
 
     @Test
+    @Tag("slow")
     void explainsMessagesOfTenMegabytes() throws Exception {
         byte[] request = token(10_000_000);
         String file = browser.upload(request).body();

@@ -20,9 +20,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All pages: which there are, and that they hang together. */
+@Tag("slow")
 class SiteTest {
 
     private static final Pattern REFERENCE = Pattern.compile(" (?:href|src|action)=\"([^\"]*)\"");

@@ -16,11 +16,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same sources give the same files, byte for byte, in whatever order and however often they are compiled. */
+@Tag("slow")
 class DeterminismTest {
 
     @Test

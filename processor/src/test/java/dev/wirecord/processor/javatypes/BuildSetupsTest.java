@@ -33,10 +33,12 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every Java type has the same schema and bytes, whatever the compiler and wherever the type is declared. */
+@Tag("slow")
 class BuildSetupsTest {
 
     private static final String DEPENDENCIES = Compilations.classPathWithJspecify().stream()

@@ -12,6 +12,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class DeclarationsTest {
             @KafkaField(adapter = B.class) URI[] u | class A { static String toWire(URI u) { return "" + u; } } class B extends A { static URI fromWire(String s) { return URI.create(s); } }
             S s, T t | sealed interface S {} sealed interface T {} @KafkaCode(0) record R(int a) implements S, T {}
             """)
+    @Tag("slow")
     void works(String components, String types) {
         roundTrip(compile(components, types));
     }
@@ -66,6 +68,7 @@ class DeclarationsTest {
             Remove `private` from P. | S s | sealed interface S {} class O { @KafkaCode(0) [private~] record P() implements S {} }
             Remove `private` from P. | R r | record R(@KafkaField(adapter = R.class) Deque<? extends R.P[]> p) { [private~] static class P {} static int toWire(Deque<? extends P[]> p) { return 0; } static Deque<? extends P[]> fromWire(int i) { return null; } }
             """)
+    @Tag("slow")
     void adviceWorksInOneStep(String text, String components, String types) {
         assertOneError(text, compile(components.replaceAll(EDIT, "$1"), types.replaceAll(EDIT, "$1")));
         assertThat(compile(components.replaceAll(EDIT, "$2"), types.replaceAll(EDIT, "$2")))

@@ -11,9 +11,11 @@ import dev.wirecord.schema.StructSchema;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The largest enums and sealed interfaces stay within the limits of a class file. */
+@Tag("slow")
 class LargeTypesTest {
 
     @Test

@@ -23,12 +23,14 @@ import dev.wirecord.schema.StructSchema;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program's names never clash with those that conversions add to generated code and schemas. */
+@Tag("slow")
 class NameClashesTest {
 
     private static final String COMPONENTS = """

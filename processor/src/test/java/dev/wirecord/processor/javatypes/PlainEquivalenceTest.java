@@ -29,11 +29,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A message with Java types has the same bytes as the plain message that is imported from its exported schema. */
+@Tag("slow")
 class PlainEquivalenceTest {
 
     private static final int SAMPLES = 30;

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Following the advice of a lock error compiles without further diagnostics. */
+@Tag("slow")
 class LockAdviceTest extends LockFixture {
 
     /** Declares an order; {@code @(} abbreviates {@code @KafkaField(}. */

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class TagLayoutTest extends OrderFixture {
             Marked | Tip.A
             Compact | Tip.A
             """)
+    @Tag("slow")
     void aTagWhoseLayoutDiffersNeedsANewVersion(String type, String path) throws IOException {
         release(order("0-1", "TaggedFields rest", TYPES));
 

@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Other compilers say the same of the {@code problems}: a later javac at the same line and column, Eclipse's at the
  * lines that {@link EclipseLines} knows.
  */
+@Tag("slow")
 class OtherCompilersTest {
 
     @TestFactory

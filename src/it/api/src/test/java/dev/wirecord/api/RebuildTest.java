@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RebuildTest {
 
     @Test
+    @Tag("slow")
     void generatedCodeIsTheSameEverywhere(@TempDir Path folder) throws Exception {
         Path elsewhere;
         Locale locale = Locale.getDefault();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the program, stored values and exported schemas of the first release with Java types. {@code
  * released/README.md} describes them.
  */
+@Tag("slow")
 class ReleasedTypesTest {
 
     private static final String BILLING = "org.example.billing.Billing";

@@ -1,5 +1,6 @@
 package dev.wirecord.properties;
 
+import dev.wirecord.support.Seeds;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -35,7 +36,7 @@ final class Cases {
 
     /** Tries a property, on {@code count} cases unless a time is given, and fails with the first case that breaks it. */
     static void check(int count, Property property) {
-        new Cases(count, property).check();
+        new Cases(Seeds.count(count), property).check();
     }
 
     private void check() {

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every valid declaration compiles without a warning, and its values survive the generated code in every version. */
+@Tag("slow")
 class DeclarationsTest {
 
     private static final int COMPILATIONS = 4;

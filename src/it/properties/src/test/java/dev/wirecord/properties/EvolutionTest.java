@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every edit that the wire lock accepts is safe to deploy: a value arrives with its meaning or fails with a documented
  * error, and with a version range an unchanged value keeps its bytes.
  */
+@Tag("slow")
 class EvolutionTest {
 
     private static final int MAX_EDITS = 3;

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class LocksTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void aChangedLockIsRefusedOrMadeWholeAgain() throws Exception {
         check(MESSAGES, LocksTest::content);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.openjdk.jmh.results.RunResult;
@@ -16,6 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Real forks of the smallest benchmark that has two sides. */
 @Timeout(120)
+@Tag("slow")
 class ComparisonTest {
 
     private static final String TINY = "dev.wirecord.jmh.RequestFrames.tiny";

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -180,6 +181,7 @@ class FaultSweepTest {
     }
 
     @Test
+    @Tag("slow")
     void aHangingRunFailsWithItsRuleAndTheSweepContinues() {
         // Class loading must not count against the timeout of the clean run.
         assertEquals(3, sweep("needsSecondResponse").runs().size());

@@ -9,6 +9,7 @@ import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the code and the output on the manual page. */
@@ -17,6 +18,7 @@ class ManualTest {
     private static final Page PAGE = Page.read("fault-sweep.md");
 
     @Test
+    @Tag("slow")
     void theExampleHasTheRunsAndTheFailureShown() {
         Sweep sweep = Sweep.of(ManualExample.class);
 

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class ClosingTest {
     }
 
     @Test
+    @Tag("slow")
     void aHungBrokerEndsTheDrainWithAWarning() throws Exception {
         kafka.on(ProduceRequest.class).delay(Duration.ofHours(1));
         KafkaProxy proxy = KafkaProxy.to(kafka.address());
@@ -109,6 +111,7 @@ class ClosingTest {
     }
 
     @Test
+    @Tag("slow")
     void aRecordingKeepsARequestWhoseHandlerIgnoresInterrupts(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("traffic.wirecord");
         CompletableFuture<ProduceResponse> blocked = new CompletableFuture<>();

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class ConnectionLimitsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void idleTimeoutClosesClientsThatAreSilentOrDoNotRead(Kind kind) throws Exception {
         try (ScriptedBroker broker = start(kind, DEFAULT.withIdleTimeout(Duration.ofSeconds(1)));
                 RawClient silent = new RawClient(broker.address());

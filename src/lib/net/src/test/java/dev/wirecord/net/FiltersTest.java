@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ class FiltersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aTimeoutFailsOneRequestAndTheConnectionGoesOn(Kind kind) throws Exception {
         Filter stuck = Filter.of(
                 HeartbeatRequest.class,

@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers get when the other side is silent, gone, or no broker. */
@@ -96,6 +97,7 @@ class KafkaConnectionFailureTest {
     }
 
     @Test
+    @Tag("slow")
     void throttlingPausesTheRequestTimeout() throws Exception {
         try (StubBroker stub = StubBroker.start(peer -> {
                     peer.answer(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class KafkaConnectionSessionTest {
     }
 
     @Test
+    @Tag("slow")
     void aBacklogOfAcksZeroFramesIsReadWithinSessionsOfOneSecond() throws Exception {
         int count = 100;
         ByteBuffer frame = ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(

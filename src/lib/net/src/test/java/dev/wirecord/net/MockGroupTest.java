@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class MockGroupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("slow")
     void anExpelledMemberReadsItsBatchAgain(String protocol) {
         try (MockBroker kafka = MockBroker.builder().brokers(3).start();
                 KafkaConsumer<String, String> consumer = consumer(kafka, protocol)) {
@@ -47,6 +49,7 @@ class MockGroupTest {
     /** Tests share a mock, and an application that goes on from one to the next. */
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("slow")
     void membersGoOnAfterAReset(String protocol) {
         try (MockBroker kafka = MockBroker.start();
                 KafkaConsumer<String, String> consumer = consumer(kafka, protocol)) {

@@ -12,10 +12,12 @@ import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of Kafka 3.9 send names where newer ones send ids. They must not notice that filters rename them. */
+@Tag("slow")
 class OlderClientsThroughFiltersTest {
     private static final String PREFIX = "tenant.";
 

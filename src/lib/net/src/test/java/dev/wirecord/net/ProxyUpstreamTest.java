@@ -85,6 +85,7 @@ class ProxyUpstreamTest {
     }
 
     @Test
+    @Tag("slow")
     void bootstrapSkipsAHungBrokerOnceAndWaitsForTheLastCandidate() throws Exception {
         kafka.on(ApiVersionsRequest.class).onCall(1).delay(Duration.ofMillis(5500));
         try (KafkaServer hung = KafkaServer.start();
@@ -106,6 +107,7 @@ class ProxyUpstreamTest {
     }
 
     @Test
+    @Tag("slow")
     void bootstrapReturnsToASlowBrokerIfTheOthersAreDown() throws Exception {
         kafka.stopBroker(2);
         kafka.stopBroker(3);

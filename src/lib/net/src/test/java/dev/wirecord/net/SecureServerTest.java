@@ -47,6 +47,7 @@ import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,7 @@ class SecureServerTest {
     }
 
     @Test
+    @Tag("slow")
     void sessionsAreRenewed() throws Exception {
         // A request in mid-session has the other half of the lifetime to arrive.
         Duration lifetime = Duration.ofSeconds(4);

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A proxy and a mock, each in a JVM with 64 MB that exits when its heap is full. */
+@Tag("slow")
 class SmallHeapTest {
     @TempDir
     Path folder;

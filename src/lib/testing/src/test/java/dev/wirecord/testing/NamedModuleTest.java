@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class NamedModuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"public", ""})
+    @Tag("slow")
     void checksWithoutDeepReflection(String visibility) throws Exception {
         Method check = compile(visibility).loadClass("shop.Messages").getMethod("check", String.class);
 

@@ -8,6 +8,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.oracle.Differential;
 import dev.wirecord.oracle.DifferentialResult;
 import dev.wirecord.oracle.bridge.KafkaLibrary;
+import dev.wirecord.support.Seeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.TestFactory;
 /** The generated codecs against kafka-clients: the same bytes, the same values, the same refusals, in every version. */
 class OfficialMessagesTest {
 
-    private static final int INSTANCES = 300;
+    private static final int INSTANCES = Seeds.count(300);
 
     private static final KafkaLibrary KAFKA = KafkaLibrary.onClassPath();
 

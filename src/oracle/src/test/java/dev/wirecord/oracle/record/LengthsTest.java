@@ -6,10 +6,12 @@ import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordHeader;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records around the lengths at which a varint takes one more byte, with deltas of few bytes and of many. */
+@Tag("slow")
 class LengthsTest {
 
     private static final int AROUND = 40;

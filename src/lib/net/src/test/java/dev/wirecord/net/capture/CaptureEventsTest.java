@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -276,6 +277,7 @@ class CaptureEventsTest {
     }
 
     @Test
+    @Tag("slow")
     void idleConnectionsAreEvictedAndReadAgainWhenTheyResume() {
         TcpScript oldest = new TcpScript(1023, 9092, 1, 1).connect(0).heartbeats(1, 1);
         for (int i = 0; i < ConnectionTable.MAX_CONNECTIONS; i++) {

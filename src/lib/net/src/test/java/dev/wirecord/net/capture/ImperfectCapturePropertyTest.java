@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.net.capture.TcpScript.Sent;
+import dev.wirecord.support.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ImperfectCapturePropertyTest {
 
-    private static final int ROUNDS = Integer.getInteger("capture.rounds", 60);
+    private static final int ROUNDS = Integer.getInteger("capture.rounds", Seeds.count(60));
     private static final int LOOKALIKE_PORT = 40000;
     private static final int[] SEGMENT_SIZES = {7, 40, 536, 1460, 60_000};
 

@@ -14,6 +14,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +109,7 @@ class PasswordLoginTest {
 
     @ParameterizedTest
     @CsvSource({"PLAIN, 0", "SCRAM-SHA-256, 0", "SCRAM-SHA-256, 1", "SCRAM-SHA-256, 2", "SCRAM-SHA-256, 3"})
+    @Tag("slow")
     void aSpoiltMessageEndsTheLogin(String mechanism, int message) throws Exception {
         for (boolean isCut : new boolean[] {true, false}) {
             int position = 0;

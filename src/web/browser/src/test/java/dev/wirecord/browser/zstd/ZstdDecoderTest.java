@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What zstd itself has compressed. */
@@ -25,6 +26,7 @@ class ZstdDecoderTest {
     private final Random random = new Random(5);
 
     @Test
+    @Tag("slow")
     void textsAreAsTheyWere() throws IOException {
         for (int level = 1; level <= 19; level++) {
             for (int size : new int[] {0, 1, 100, 5_000, 300_000}) {

@@ -10,6 +10,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.schema.MessageSchema;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JsonTemplateTest {
@@ -23,6 +24,7 @@ class JsonTemplateTest {
 
     /** Kafka's converters refuse JSON that lacks a field, but for tagged ones. */
     @Test
+    @Tag("slow")
     void kafkaReadsThatOfEveryMessageAndVersion() {
         List<String> refused = new ArrayList<>();
         int read = 0;

@@ -16,6 +16,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.support.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -29,8 +30,8 @@ import org.junit.jupiter.api.Test;
 class KafkaConvertersAgreeTest {
 
     private static final int MESSAGE_VERSIONS = 744;
-    private static final int INSTANCES = 40;
-    private static final int CHANGES = 60;
+    private static final int INSTANCES = Seeds.count(40);
+    private static final int CHANGES = Seeds.count(60);
 
     private interface Check {
         void of(RecordMessage<?> message, KafkaJson kafka, int version);
@@ -123,8 +124,8 @@ class KafkaConvertersAgreeTest {
         });
 
         System.out.println("Changed JSON: " + read + " read, " + refused + " refused");
-        assertTrue(read.get() > 4 * MESSAGE_VERSIONS, () -> read + " read");
-        assertTrue(refused.get() > 10 * MESSAGE_VERSIONS, () -> refused + " refused");
+        assertTrue(read.get() > Seeds.count(4 * MESSAGE_VERSIONS), () -> read + " read");
+        assertTrue(refused.get() > Seeds.count(10 * MESSAGE_VERSIONS), () -> refused + " refused");
     }
 
     /** Kafka takes no 25 for a float64, which is how other programs write 25.0. */

@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Loopback ports stand in for the addresses of one host. */
@@ -48,6 +49,7 @@ class DialerTest {
     }
 
     @Test
+    @Tag("slow")
     void skipsAnAddressThatHangsInTheTlsHandshake() throws Exception {
         ServerSocket second = listen();
         Dialer dialer = new Dialer(BROKER, SSLContext.getDefault(), Deadline.in(Duration.ofSeconds(3)));
