@@ -358,8 +358,6 @@
           <version>${jar-plugin.version}</version>
           <configuration>
             <archive>
-              <!-- Stored, not deflated: a program has its first classes 1.5 ms sooner, a twelfth of its start. -->
-              <compress>false</compress>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
