@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.conversation.KafkaError;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,15 +40,14 @@ class ErrorCommandTest {
     void listsAllErrorsOfKafka() {
         JsonNode json = Run.of("error", "--json").expect(0).json();
 
-        assertEquals(Errors.values().length, json.size());
-        for (JsonNode error : json) {
-            assertEquals(
-                    Errors.forCode(error.get("code").shortValue()).name(),
-                    error.get("name").textValue());
+        // The command may also know the errors of a newer Kafka.
+        assertEquals(KafkaError.values().length, json.size());
+        for (Errors kafka : Errors.values()) {
+            JsonNode error = json.get(kafka.code() + 1);
+            assertEquals(kafka.code(), error.get("code").shortValue());
+            assertEquals(kafka.name(), error.get("name").textValue());
         }
-        assertEquals(
-                1 + Errors.values().length,
-                Run.of("error").expect(0).out().lines().count());
+        assertEquals(1 + json.size(), Run.of("error").expect(0).out().lines().count());
     }
 
     @Test
