@@ -29,8 +29,13 @@ class ErrorPlacementTest {
         for (Catalog catalog : Catalog.ALL) {
             for (MessageCodec<?> request : catalog.requests()) {
                 for (int version : Catalog.each(request.versions().intersect(NewestKafka.versions(request.apiKey())))) {
-                    differences(catalog.registry(), request, version)
-                            .forEach(path -> found.add(Catalog.apiName(request) + " " + path));
+                    String api = Catalog.apiName(request);
+                    try {
+                        differences(catalog.registry(), request, version).forEach(path -> found.add(api + " " + path));
+                    } catch (RuntimeException e) {
+                        // Kafka rejects the sample request, or has changed a version that an earlier catalog has.
+                        found.add(api + " v" + version + ":" + e.getClass().getSimpleName());
+                    }
                 }
             }
         }
@@ -44,16 +49,11 @@ class ErrorPlacementTest {
 
     private static List<String> differences(CodecRegistry registry, MessageCodec<?> request, int version) {
         byte[] bytes = TwoOfEach.request(request.schema(), version);
-        ByteBuffer expected;
-        try {
-            expected = KafkaErrorResponse.body(request.apiKey(), version, bytes, Errors.NOT_LEADER_OR_FOLLOWER);
-        } catch (RuntimeException e) {
-            return List.of("(Kafka-rejects-the-TwoOfEach-request-v" + version + ")");
-        }
+        ByteBuffer expected = KafkaErrorResponse.body(request.apiKey(), version, bytes, Errors.NOT_LEADER_OR_FOLLOWER);
         Optional<Object> actual = new ErrorResponses(registry)
                 .create(request.at(version).decode(bytes), version, KafkaError.NOT_LEADER_OR_FOLLOWER);
         if (expected == null || actual.isEmpty()) {
-            return expected == null && actual.isEmpty() ? List.of() : List.of("(no-response-in-v" + version + ")");
+            return expected == null && actual.isEmpty() ? List.of() : List.of("v" + version + ":no-response");
         }
         MessageCodec<?> response = registry.response(request.apiKey());
         return Differences.between(

@@ -2,7 +2,6 @@ package dev.wirecord.upgrade;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.support.Repository;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -87,7 +86,7 @@ class SchemaNamesTest {
                     file,
                     renames.stream()
                             .filter(rename -> rename.isHalfMatchedBy(names))
-                            .map(rename -> Path.of(file).getFileName() + " " + rename.label())
+                            .map(Rename::label)
                             .collect(Collectors.toSet()));
         }
 
