@@ -56,6 +56,12 @@
       <artifactId>wirecord-json</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Compiles the catalog of an invented release. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-oracle</artifactId>

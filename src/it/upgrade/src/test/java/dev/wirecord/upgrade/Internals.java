@@ -1,6 +1,7 @@
 package dev.wirecord.upgrade;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
@@ -41,6 +42,12 @@ final class Internals {
                 } catch (ReflectiveOperationException e) {
                     if (e.getCause() instanceof RuntimeException thrown) {
                         throw thrown;
+                    }
+                    if (e.getCause() instanceof Error thrown) {
+                        throw thrown;
+                    }
+                    if (e instanceof InvocationTargetException) {
+                        throw new IllegalStateException(member + " failed", e.getCause());
                     }
                     throw missing(member, e);
                 }

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.proxy.ProxyServer;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
@@ -40,10 +41,11 @@ public final class KafkaProxy implements ScriptedBroker {
             ListenerConfig listener,
             @Nullable SSLContext clusterTls,
             CodecRegistry registry,
-            PipelineConfig pipeline) {
+            PipelineConfig pipeline,
+            ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(brokers, listener, clusterTls, dispatcher);
+        server = new ProxyServer(brokers, listener, clusterTls, dispatcher, release);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
@@ -37,6 +38,7 @@ public final class KafkaProxyBuilder {
     private boolean wantsCertificates;
     private @Nullable SSLContext clusterTls;
     private @Nullable CodecRegistry registry;
+    private ReleaseCap release = ReleaseCap.DEFAULT;
     private PipelineConfig pipeline = PipelineConfig.DEFAULT;
     private ConnectionLimits limits = ConnectionLimits.DEFAULT.withMaxRequestBytes(Catalog.LIMITS.maxFrameBytes());
 
@@ -86,6 +88,21 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxyBuilder registry(CodecRegistry newRegistry) {
         registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));
+        return this;
+    }
+
+    /**
+     * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1". A request above the cap closes its
+     * connection, except that ApiVersions gets UNSUPPORTED_VERSION. Features that the release lacks are not announced, and the others
+     * at most with its levels. Custom APIs and records that replace Kafka's are not capped.
+     *
+     * <p>By default the APIs that the proxy decodes are capped at Kafka 4.4, also with a newer catalog. These are the APIs with
+     * rules or broker addresses, and all APIs if there is a filter. The others are offered as the broker offers them.
+     *
+     * @throws IllegalArgumentException if the release is unknown or older than 0.11
+     */
+    public KafkaProxyBuilder release(String version) {
+        release = ReleaseCap.of(Objects.requireNonNull(version, "version"));
         return this;
     }
 
@@ -173,6 +190,6 @@ public final class KafkaProxyBuilder {
     public KafkaProxy start() {
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
         return new KafkaProxy(
-                brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline);
+                brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline, release);
     }
 }

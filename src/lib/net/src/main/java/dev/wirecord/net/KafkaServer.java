@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
@@ -41,12 +42,13 @@ public final class KafkaServer implements ScriptedBroker {
             PipelineConfig pipeline,
             ListenerConfig listener,
             Supplier<ServerAuthenticator> authenticators,
-            Map<Integer, Versions> versions)
+            Map<Integer, Versions> versions,
+            VersionCap cap)
             throws IOException {
         this.dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
         OfferedVersions offered =
-                new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE, versions);
+                new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE, versions, cap);
         this.acceptor = Acceptor.start(
                 listener,
                 client -> {

@@ -3,7 +3,9 @@ package dev.wirecord.net;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
+import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.VersionRestrictions;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
@@ -47,6 +49,7 @@ public final class KafkaServerBuilder {
     private @Nullable SaslUsers users;
     private Duration sessionLifetime = Duration.ZERO;
     private final Map<Class<?>, Versions> versions = new LinkedHashMap<>();
+    private ReleaseCap release = ReleaseCap.DEFAULT;
 
     KafkaServerBuilder() {}
 
@@ -160,9 +163,24 @@ public final class KafkaServerBuilder {
     }
 
     /**
+     * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1". A request above the cap closes its
+     * connection even if it has a rule, except that ApiVersions gets UNSUPPORTED_VERSION. Custom APIs and records that replace
+     * Kafka's are not capped.
+     *
+     * <p>By default the server offers at most the versions of Kafka 4.4, including its unstable ones, also with a newer catalog.
+     *
+     * @throws IllegalArgumentException if the release is unknown or older than 0.11
+     */
+    public KafkaServerBuilder release(String version) {
+        release = ReleaseCap.of(Objects.requireNonNull(version, "version"));
+        return this;
+    }
+
+    /**
      * Restricts an API to a range of versions, both inclusive. ApiVersions advertises the range while the API is served. As on a
      * broker, a request outside it closes the connection, except that ApiVersions gets UNSUPPORTED_VERSION; no rule sees either.
-     * A later call for the same request replaces the range.
+     * A later call for the same request replaces the range. The range may exceed the versions of Kafka 4.4, but a
+     * {@link #release} caps it.
      *
      * @param request the request record, which {@link #start} looks up in the registry
      * @throws IllegalArgumentException unless {@code 0 <= lowest <= highest <= 32767}
@@ -227,7 +245,8 @@ public final class KafkaServerBuilder {
                     pipeline,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
                     () -> new ServerAuthenticator(serverUsers, lifetime),
-                    VersionRestrictions.resolve(versions, codecs));
+                    VersionRestrictions.resolve(versions, codecs),
+                    new VersionCap(release, codecs));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

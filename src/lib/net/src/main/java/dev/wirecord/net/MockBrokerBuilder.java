@@ -40,7 +40,7 @@ public final class MockBrokerBuilder {
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
     private boolean delaysAutoCreation;
-    private ReleaseCap release = ReleaseCap.NONE;
+    private ReleaseCap release = ReleaseCap.DEFAULT;
     private final Map<String, String> configs = new HashMap<>();
 
     private InetSocketAddress address = ListenerConfig.LOCAL.address();
@@ -189,11 +189,11 @@ public final class MockBrokerBuilder {
     }
 
     /**
-     * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1"; the latest by default. A request
-     * above the cap closes its connection, except that ApiVersions gets UNSUPPORTED_VERSION. Features that the release lacks
-     * are not announced. Custom APIs are not affected.
+     * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1"; 4.4 by default, also with a newer
+     * catalog. A request above the cap closes its connection, except that ApiVersions gets UNSUPPORTED_VERSION. Features that the
+     * release lacks are not announced. Custom APIs and records that replace Kafka's are not capped.
      *
-     * <p>Behavior and config defaults remain those of the latest release, and versions that Kafka 4 removed remain unsupported.
+     * <p>Behavior and config defaults remain those of Kafka 4.4, and versions that Kafka 4 removed remain unsupported.
      *
      * @throws IllegalArgumentException if the release is unknown or older than 0.11
      */

@@ -48,18 +48,16 @@ class MockReleaseTest {
                 .build();
     }
 
-    private static Map<Integer, Integer> maxVersions(ApiVersionsResponse offer) {
+    static Map<Integer, Integer> maxVersions(ApiVersionsResponse offer) {
         return offer.apiKeys().stream()
                 .collect(Collectors.toMap(api -> (int) api.apiKey(), api -> (int) api.maxVersion()));
     }
 
-    @Test
-    void theOfferEndsAtTheVersionsOfThatReleasesJar() throws Exception {
+    /** Returns the highest stable version of each API in kafka-clients 3.9.1. */
+    static Map<Integer, Integer> maxVersionsOfOlderClients() throws Exception {
         URL jar = Path.of(System.getProperty("older-clients")).toUri().toURL();
         Map<Integer, Integer> expected = new HashMap<>();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar}, null);
-                MockBroker latest = MockBroker.start();
-                MockBroker capped = MockBroker.builder().release("3.9.1").start()) {
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar}, null)) {
             Class<?> type = loader.loadClass("org.apache.kafka.common.message.ApiMessageType");
             for (Object api : type.getEnumConstants()) {
                 expected.put(
@@ -69,6 +67,15 @@ class MockReleaseTest {
                                 .intValue());
             }
             expected.values().removeIf(version -> version < 0);
+            return expected;
+        }
+    }
+
+    @Test
+    void theOfferEndsAtTheVersionsOfThatReleasesJar() throws Exception {
+        try (MockBroker latest = MockBroker.start();
+                MockBroker capped = MockBroker.builder().release("3.9.1").start()) {
+            Map<Integer, Integer> expected = maxVersionsOfOlderClients();
             expected.keySet().retainAll(maxVersions(offer(latest, 0)).keySet());
 
             assertEquals(expected, maxVersions(offer(capped, 0)));

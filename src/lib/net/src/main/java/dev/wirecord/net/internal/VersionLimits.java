@@ -4,7 +4,6 @@ import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.BrokerAddresses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.frame.ResponseFrame;
@@ -14,11 +13,9 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
-import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Keeps clients from API versions that a proxy or a filter would have to decode and cannot. */
 public final class VersionLimits {
@@ -41,12 +38,17 @@ public final class VersionLimits {
 
     /** Returns the response that makes a client repeat such a request in a known version (KIP-511). */
     public static ApiVersionsResponse unsupportedVersion(CodecRegistry registry) {
+        return unsupportedVersion(apiVersions(registry).highest());
+    }
+
+    /** Returns the response that makes a client repeat its ApiVersions request in at most this version. */
+    public static ApiVersionsResponse unsupportedVersion(int highest) {
         return new ApiVersionsResponseBuilder()
                 .errorCode(KafkaError.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(new ApiVersionsResponse_ApiVersionBuilder()
                         .apiKey((short) ApiKeys.API_VERSIONS)
                         .minVersion((short) API_VERSIONS.lowest())
-                        .maxVersion((short) apiVersions(registry).highest())
+                        .maxVersion((short) highest)
                         .build()))
                 .build();
     }
@@ -91,26 +93,8 @@ public final class VersionLimits {
                 .build());
     }
 
-    /** Lowers the versions of ApiVersions and of the APIs with addresses or rules. Others pass undecoded in any version. */
-    public static ApiVersionsResponse narrow(
-            ApiVersionsResponse offer, CodecRegistry registry, Set<Integer> apisWithRules) {
-        return ApiVersionsResponseBuilder.from(offer)
-                .apiKeys(offer.apiKeys().stream()
-                        .map(api -> lower(api, highest(api.apiKey(), registry, apisWithRules)))
-                        .toList())
-                .build();
-    }
-
-    private static int highest(int apiKey, CodecRegistry registry, Set<Integer> apisWithRules) {
-        if (apiKey == ApiKeys.API_VERSIONS) {
-            return API_VERSIONS.highest();
-        }
-        return BrokerAddresses.areIn(apiKey) || apisWithRules.contains(apiKey)
-                ? registry.entry(MessageType.REQUEST, apiKey).versions().highest()
-                : Short.MAX_VALUE;
-    }
-
-    private static ApiVersion lower(ApiVersion api, int highest) {
+    /** Returns the offer of an API with at most this version. */
+    public static ApiVersion lower(ApiVersion api, int highest) {
         return api.maxVersion() <= highest
                 ? api
                 : ApiVersionsResponseBuilder.change(api)

@@ -7,6 +7,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
@@ -51,15 +52,17 @@ final class BrokerFallback implements Fallback {
     /** The APIs for which rules see other records than the built-in handlers do. */
     private final Set<Integer> replaced = new HashSet<>();
 
-    BrokerFallback(int broker, String clusterId, Apis apis, Dispatcher dispatcher, ReleaseCap release) {
+    BrokerFallback(int broker, String clusterId, Apis apis, Dispatcher dispatcher, VersionCap cap) {
         this.broker = broker;
         this.clusterId = clusterId;
         this.apis = apis;
         this.dispatcher = dispatcher;
-        this.release = release;
+        this.release = cap.release();
         for (Class<?> type : apis.types()) {
             int apiKey = Catalog.REGISTRY.codec(type).apiKey();
-            versions.put(apiKey, stable(dispatcher.registry().request(apiKey).schema()));
+            versions.put(
+                    apiKey,
+                    stable(dispatcher.registry().request(apiKey).schema()).intersect(cap.stable(apiKey)));
             if (!dispatcher.registry().api(apiKey).equals(Catalog.REGISTRY.api(apiKey))) {
                 replaced.add(apiKey);
             }
@@ -122,10 +125,11 @@ final class BrokerFallback implements Fallback {
         }
     }
 
-    /** Converts the records of a fork to Kafka's and back, in the nearest version that Kafka has. */
+    /** Converts the records of a fork to Kafka's and back, in the nearest version that Kafka 4.4 has. */
     private CompletionStage<Object> handleReplaced(int apiKey, Object request, MockRequestContext context) {
         CodecRegistry fork = dispatcher.registry();
-        Versions known = stable(Catalog.REGISTRY.request(apiKey).schema());
+        // Later Kafka releases may define a fork's additional versions differently.
+        Versions known = stable(Catalog.REGISTRY.request(apiKey).schema()).intersect(ReleaseCap.DEFAULT.stable(apiKey));
         int version = Math.max(known.lowest(), Math.min(context.version(), known.highest()));
         return apis.handle(
                         convert(request, version, fork.request(apiKey), Catalog.REGISTRY.request(apiKey)),

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.cluster;
 
+import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.release.ReleaseCap;
@@ -19,6 +20,7 @@ import dev.wirecord.net.mock.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,13 +46,14 @@ public final class BrokerPorts {
             ClusterLock lock)
             throws IOException {
         this.dispatcher = dispatcher;
+        VersionCap cap = new VersionCap(release, dispatcher.registry());
         RejectionLog rejections = new RejectionLog(dispatcher.registry());
         try {
             while (ports.size() < brokers) {
                 int id = ports.size() + 1;
-                Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher, release);
+                Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher, cap);
                 OfferedVersions offered =
-                        new OfferedVersions(dispatcher, authenticators.get().apis(), fallback, release);
+                        new OfferedVersions(dispatcher, authenticators.get().apis(), fallback, Map.of(), cap);
                 int first = listener.address().getPort();
                 ports.add(new BrokerPort(
                         listener.at(first == 0 ? 0 : first + ports.size()),

@@ -11,10 +11,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** The pipeline of one connection to a proxy: faults injected into its port, filters, rules, the upstream broker. */
+/** The pipeline of one connection to a proxy: faults injected into its port, version check, filters, rules, the upstream broker. */
 final class ProxyConnection {
     private final ClientSocket client;
     private final ProxyPort port;
+    private final ProxyVersions versions;
     private final Upstream upstream;
     private final Handler filters;
 
@@ -23,9 +24,11 @@ final class ProxyConnection {
             UpstreamConnection broker,
             ProxyPort port,
             Dispatcher dispatcher,
-            ResponseRewriter rewriter) {
+            ResponseRewriter rewriter,
+            ProxyVersions versions) {
         this.client = client;
         this.port = port;
+        this.versions = versions;
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter);
         this.filters = FilterStage.before(
                 new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream), dispatcher, client.session());
@@ -46,7 +49,9 @@ final class ProxyConnection {
         request.session().setBusy(false);
         port.awaitNotSilent();
         request.session().setBusy(true);
-        return filters.handle(request);
+        return versions.accepts(request)
+                ? filters.handle(request)
+                : versions.reject(request).now();
     }
 
     void drain(Duration idleTime) {

@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -30,6 +31,7 @@ public final class ProxyServer {
     private final @Nullable SSLContext clusterTls;
     private final ProxiedCluster cluster;
     private final ClusterDiscovery discovery;
+    private final ProxyVersions versions;
     private final ResponseRewriter rewriter;
     private final Set<ProxyConnection> connections = ConcurrentHashMap.newKeySet();
     private final ProxyPort bootstrap;
@@ -40,13 +42,18 @@ public final class ProxyServer {
      * @throws IllegalArgumentException if one of the brokers is that port
      */
     public ProxyServer(
-            List<Endpoint> brokers, ListenerConfig listener, @Nullable SSLContext clusterTls, Dispatcher dispatcher) {
+            List<Endpoint> brokers,
+            ListenerConfig listener,
+            @Nullable SSLContext clusterTls,
+            Dispatcher dispatcher,
+            ReleaseCap release) {
         this.dispatcher = dispatcher;
         this.limits = listener.limits();
         this.clusterTls = clusterTls;
         cluster = new ProxiedCluster(listener, this::serve, dispatcher.threads());
         discovery = new ClusterDiscovery(cluster);
-        rewriter = new ResponseRewriter(dispatcher, cluster, discovery);
+        versions = new ProxyVersions(dispatcher, release);
+        rewriter = new ResponseRewriter(dispatcher, cluster, discovery, versions);
         for (Endpoint broker : brokers) {
             if (cluster.isOwn(broker)) {
                 throw new IllegalArgumentException("upstream broker " + broker
@@ -73,7 +80,7 @@ public final class ProxyServer {
         ClientSocket client = new ClientSocket(transport, port.brokerId(), broker::address, limits, dispatcher);
         // This also ends a write to a broker that does not read.
         transport.onClose(broker::close);
-        ProxyConnection connection = new ProxyConnection(client, broker, port, dispatcher, rewriter);
+        ProxyConnection connection = new ProxyConnection(client, broker, port, dispatcher, rewriter, versions);
         try (broker) {
             connections.add(connection);
             connection.serve();

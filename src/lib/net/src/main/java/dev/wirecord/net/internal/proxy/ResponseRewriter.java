@@ -8,7 +8,6 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
@@ -32,12 +31,15 @@ final class ResponseRewriter {
     private final CodecRegistry registry;
     private final ProxiedCluster cluster;
     private final ClusterDiscovery discovery;
+    private final ProxyVersions versions;
 
-    ResponseRewriter(Dispatcher dispatcher, ProxiedCluster cluster, ClusterDiscovery discovery) {
+    ResponseRewriter(
+            Dispatcher dispatcher, ProxiedCluster cluster, ClusterDiscovery discovery, ProxyVersions versions) {
         this.dispatcher = dispatcher;
         this.registry = dispatcher.registry();
         this.cluster = cluster;
         this.discovery = discovery;
+        this.versions = versions;
     }
 
     /** Returns the response for the client, which is the broker's own if nothing changes or it cannot be decoded. */
@@ -78,7 +80,7 @@ final class ResponseRewriter {
     private PipelineResponse narrow(PipelineRequest request, ByteBuffer frame, Set<Integer> apisWithRules) {
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 request.exchange().response(Catalog.FRAMES, frame).body();
-        return ResponseFactory.builtIn(request, VersionLimits.narrow(offer, registry, apisWithRules));
+        return ResponseFactory.builtIn(request, versions.narrow(offer, apisWithRules));
     }
 
     /** Returns whether a response can be forwarded before its end has arrived. */

@@ -1,4 +1,4 @@
-/** The API versions of each Kafka release, for the mock and the explorer. The browser script compiles this package too. */
+/** The API versions of each Kafka release, for the version cap and the explorer. The browser script compiles this package too. */
 @NullMarked
 package dev.wirecord.net.internal.release;
 

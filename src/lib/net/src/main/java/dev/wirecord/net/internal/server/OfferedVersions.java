@@ -13,8 +13,8 @@ import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
-import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Map;
@@ -33,34 +33,20 @@ public final class OfferedVersions {
     private final Map<Integer, Versions> fallbackVersions;
     private final Fallback fallback;
     private final Map<Integer, Versions> restrictions;
-    private final ReleaseCap cap;
+    private final VersionCap cap;
 
     /**
-     * Creates the offer of one broker of a mock.
-     *
-     * @param builtIn the keys of the APIs that are advertised without a rule
-     */
-    public OfferedVersions(Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback, ReleaseCap cap) {
-        this(dispatcher, builtIn, fallback, Map.of(), cap);
-    }
-
-    /**
-     * Creates the offer of a server.
+     * Creates the offer of a server, or of one broker of a mock.
      *
      * @param builtIn the keys of the APIs that are advertised without a rule
      * @param restrictions the only versions to offer of some APIs, by API key
      */
     public OfferedVersions(
-            Dispatcher dispatcher, Set<Integer> builtIn, Fallback fallback, Map<Integer, Versions> restrictions) {
-        this(dispatcher, builtIn, fallback, restrictions, ReleaseCap.NONE);
-    }
-
-    private OfferedVersions(
             Dispatcher dispatcher,
             Set<Integer> builtIn,
             Fallback fallback,
             Map<Integer, Versions> restrictions,
-            ReleaseCap cap) {
+            VersionCap cap) {
         this.registry = dispatcher.registry();
         this.dispatcher = dispatcher;
         this.builtIn = builtIn;
@@ -87,7 +73,16 @@ public final class OfferedVersions {
                     builtIn.contains(apiKey) || dispatcher.apisWithRules().contains(apiKey);
             known = isServed ? versions(registry, apiKey) : Versions.NONE;
         }
-        return known.intersect(cap.allowed(apiKey)).intersect(restrictions.getOrDefault(apiKey, Versions.ALL));
+        return known.intersect(allowed(apiKey));
+    }
+
+    private Versions allowed(int apiKey) {
+        Versions restricted = restrictions.get(apiKey);
+        if (restricted == null) {
+            return cap.allowed(apiKey);
+        }
+        // A user who names versions has asked for them, even if they are newer than the default release.
+        return cap.release().isDefault() ? restricted : restricted.intersect(cap.allowed(apiKey));
     }
 
     /** Creates the response to an ApiVersions request. */
@@ -123,8 +118,7 @@ public final class OfferedVersions {
     }
 
     private boolean isExcluded(RequestId id) {
-        return !restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion())
-                || !cap.allowed(id.apiKey()).contains(id.apiVersion());
+        return !allowed(id.apiKey()).contains(id.apiVersion());
     }
 
     private static boolean isBuiltIn(RequestId id) {
@@ -141,7 +135,7 @@ public final class OfferedVersions {
             // kafka-clients sends SaslAuthenticate whenever it is advertised, even where v0 requires raw tokens.
             served.remove(ApiKeys.SASL_AUTHENTICATE);
         }
-        served.replaceAll((apiKey, versions) -> versions.intersect(cap.allowed(apiKey)));
+        served.replaceAll((apiKey, versions) -> versions.intersect(allowed(apiKey)));
         return served.entrySet().stream()
                 .filter(api -> !api.getValue().isNone())
                 .map(api -> offer(api.getKey(), api.getValue()))
@@ -150,12 +144,11 @@ public final class OfferedVersions {
 
     private ApiVersion offer(int apiKey, Versions versions) {
         // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
-        int lowest = apiKey == ApiKeys.PRODUCE ? 0 : versions.lowest();
-        Versions advertised = restrictions.getOrDefault(apiKey, Versions.range(lowest, versions.highest()));
+        int lowest = apiKey == ApiKeys.PRODUCE && !restrictions.containsKey(apiKey) ? 0 : versions.lowest();
         return new ApiVersionsResponse_ApiVersionBuilder()
                 .apiKey((short) apiKey)
-                .minVersion((short) advertised.lowest())
-                .maxVersion((short) advertised.highest())
+                .minVersion((short) lowest)
+                .maxVersion((short) versions.highest())
                 .build();
     }
 

@@ -10,7 +10,7 @@ public final class UnsupportedRequestException extends ProtocolException {
     private final int apiKey;
     private final int apiVersion;
 
-    UnsupportedRequestException(RequestId id) {
+    public UnsupportedRequestException(RequestId id) {
         super("unsupported API or version: " + id);
         this.apiKey = id.apiKey();
         this.apiVersion = id.apiVersion();

@@ -1,0 +1,131 @@
+package dev.wirecord.net.internal.proxy;
+
+import dev.wirecord.codec.Api;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.BrokerAddresses;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
+import dev.wirecord.kafka.ApiVersionsResponseBuilder;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.cluster.ReleaseFeatures;
+import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.PipelineRequest;
+import dev.wirecord.net.internal.dispatch.PipelineResponse;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
+import dev.wirecord.net.internal.release.ReleaseCap;
+import dev.wirecord.net.internal.server.Feature;
+import dev.wirecord.net.internal.server.UnsupportedRequestException;
+import dev.wirecord.schema.Versions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides which of a broker's APIs, versions and features a proxy offers, and which requests it accepts. Thread-safe. */
+final class ProxyVersions {
+
+    private final Dispatcher dispatcher;
+    private final ReleaseCap release;
+    private final VersionCap cap;
+
+    ProxyVersions(Dispatcher dispatcher, ReleaseCap release) {
+        this.dispatcher = dispatcher;
+        this.release = release;
+        this.cap = new VersionCap(release, dispatcher.registry());
+    }
+
+    /** Returns false if a request is above the cap, unless a later stage rejects or forwards it as an unknown version. */
+    boolean accepts(PipelineRequest request) {
+        RequestId id = request.id();
+        if (request.exchange().isToken() || (release.isDefault() && !isRestrictedByDefault(id))) {
+            return true;
+        }
+        return cap.allowed(id.apiKey()).contains(id.apiVersion());
+    }
+
+    private boolean isRestrictedByDefault(RequestId id) {
+        if (id.apiKey() == ApiKeys.API_VERSIONS) {
+            return cap.allowed(id.apiKey()).highest() < highestKnown(id.apiKey());
+        }
+        // A client can ignore the offer, and a filter that enforces a policy must not get versions that it was not
+        // written for.
+        return dispatcher.filters().isPresent() && dispatcher.knows(id);
+    }
+
+    /** Responds to an ApiVersions request above the cap, and closes the connection for any other, as a broker does. */
+    PipelineResponse reject(PipelineRequest request) throws UnsupportedRequestException {
+        int apiKey = request.id().apiKey();
+        if (apiKey != ApiKeys.API_VERSIONS) {
+            throw new UnsupportedRequestException(request.id());
+        }
+        int highest = Math.min(cap.allowed(apiKey).highest(), highestKnown(apiKey));
+        return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion(highest));
+    }
+
+    /** Returns a broker's offer as clients get it. */
+    ApiVersionsResponse narrow(ApiVersionsResponse offer, Set<Integer> apisWithRules) {
+        ApiVersionsResponse narrowed = ApiVersionsResponseBuilder.from(offer)
+                .apiKeys(offer.apiKeys().stream()
+                        .flatMap(api -> narrow(api, apisWithRules).stream())
+                        .toList())
+                .build();
+        return release.isDefault() ? narrowed : capFeatures(narrowed);
+    }
+
+    private Optional<ApiVersion> narrow(ApiVersion api, Set<Integer> apisWithRules) {
+        int apiKey = api.apiKey();
+        boolean isDecoded =
+                apiKey == ApiKeys.API_VERSIONS || BrokerAddresses.areIn(apiKey) || apisWithRules.contains(apiKey);
+        if (!isDecoded && release.isDefault() && dispatcher.filters().isEmpty()) {
+            return Optional.of(api);
+        }
+        int allowed = cap.allowed(apiKey).highest();
+        int known = isDecoded ? highestKnown(apiKey) : Versions.MAX;
+        return allowed < api.minVersion() || known < 0
+                ? Optional.empty()
+                : Optional.of(VersionLimits.lower(api, Math.min(allowed, known)));
+    }
+
+    /** Returns the highest version that the proxy can decode, or -1 if there is none. */
+    private int highestKnown(int apiKey) {
+        // The catalog's codec narrows the ApiVersions response, whatever the registry has.
+        CodecRegistry registry = apiKey == ApiKeys.API_VERSIONS ? Catalog.REGISTRY : dispatcher.registry();
+        return registry.api(apiKey)
+                .flatMap(Api::request)
+                .map(request -> request.versions().highest())
+                .orElse(-1);
+    }
+
+    /** Clients choose protocols by feature: with transaction.version 2 they would rely on versions above the cap (KIP-890). */
+    private ApiVersionsResponse capFeatures(ApiVersionsResponse offer) {
+        Map<String, Integer> levels = new HashMap<>();
+        for (Feature feature : ReleaseFeatures.of(release)) {
+            levels.put(feature.name(), feature.level());
+        }
+        return ApiVersionsResponseBuilder.from(offer)
+                .supportedFeatures(offer.supportedFeatures().stream()
+                        .filter(feature -> levels.containsKey(feature.name()))
+                        .map(feature -> ApiVersionsResponseBuilder.change(feature)
+                                .minVersion(atMost(feature.minVersion(), levels, feature.name()))
+                                .maxVersion(atMost(feature.maxVersion(), levels, feature.name()))
+                                .build())
+                        .toList())
+                .finalizedFeatures(offer.finalizedFeatures().stream()
+                        .filter(feature -> levels.containsKey(feature.name()))
+                        .map(feature -> ApiVersionsResponseBuilder.change(feature)
+                                .minVersionLevel(atMost(feature.minVersionLevel(), levels, feature.name()))
+                                .maxVersionLevel(atMost(feature.maxVersionLevel(), levels, feature.name()))
+                                .build())
+                        .toList())
+                .finalizedFeaturesEpoch(levels.isEmpty() ? -1 : offer.finalizedFeaturesEpoch())
+                .build();
+    }
+
+    private static short atMost(short level, Map<String, Integer> levels, String feature) {
+        return (short) Math.min(level, levels.getOrDefault(feature, 0));
+    }
+}
