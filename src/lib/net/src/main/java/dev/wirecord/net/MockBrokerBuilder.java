@@ -191,7 +191,8 @@ public final class MockBrokerBuilder {
     /**
      * Caps the offered APIs and versions at those of a Kafka release, such as "3.6" or "3.6.1"; 4.4 by default, also with a newer
      * catalog. A request above the cap closes its connection, except that ApiVersions gets UNSUPPORTED_VERSION. Features that the
-     * release lacks are not announced. Custom APIs and records that replace Kafka's are not capped.
+     * release lacks are not announced. Custom APIs are not capped. Records that replace Kafka's are capped only if a release up to
+     * 4.4 is set.
      *
      * <p>Behavior and config defaults remain those of Kafka 4.4, and versions that Kafka 4 removed remain unsupported.
      *

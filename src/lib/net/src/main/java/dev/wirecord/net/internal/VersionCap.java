@@ -7,6 +7,7 @@ import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.schema.Versions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /** Applies a release to Kafka's APIs in a registry. Custom APIs and a fork's records have their own versions. Immutable. */
@@ -16,11 +17,21 @@ public final class VersionCap {
     private final Set<Integer> customApis;
 
     public VersionCap(ReleaseCap release, CodecRegistry registry) {
+        this(release, registry, apiKey -> false);
+    }
+
+    private VersionCap(ReleaseCap release, CodecRegistry registry, IntPredicate cappedByKey) {
         this.release = release;
         this.customApis = registry.apis().stream()
                 .filter(VersionCap::isCustom)
                 .map(Api::apiKey)
+                .filter(apiKey -> !cappedByKey.test(apiKey))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Creates the cap of a mock. Its releases up to 4.4 have always capped a fork's records too, and tests rely on that. */
+    public static VersionCap ofMock(ReleaseCap release, CodecRegistry registry) {
+        return new VersionCap(release, registry, release::isSetWithinBaseline);
     }
 
     /** Goes by the records, because a later Kafka release may assign the key of a custom API. */

@@ -46,7 +46,7 @@ public final class BrokerPorts {
             ClusterLock lock)
             throws IOException {
         this.dispatcher = dispatcher;
-        VersionCap cap = new VersionCap(release, dispatcher.registry());
+        VersionCap cap = VersionCap.ofMock(release, dispatcher.registry());
         RejectionLog rejections = new RejectionLog(dispatcher.registry());
         try {
             while (ports.size() < brokers) {
