@@ -11,14 +11,13 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <wirecord.version>@project.version@</wirecord.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-net</artifactId>
-      <version>${wirecord.version}</version>
+      <version>@project.version@</version>
       <exclusions>
         <exclusion>
           <groupId>dev.wirecord</groupId>
@@ -29,7 +28,7 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-catalog-4.4</artifactId>
-      <version>${wirecord.version}</version>
+      <version>@project.version@</version>
     </dependency>
   </dependencies>
 

@@ -91,7 +91,7 @@ class ReadmeTest {
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
-        assertEquals(List.of(build), versions(CATALOG.text()));
+        assertEquals(List.of(build, build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
         assertEquals(
                 List.of(build, build, build), versions(Page.read("tutorial.md").text()));
