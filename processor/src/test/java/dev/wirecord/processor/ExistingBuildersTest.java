@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.annotation.processing.Processor;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record keeps a builder or index that Wirecord did not generate. */
+@Tag("slow")
 class ExistingBuildersTest {
 
     private static final JavaFileObject BILL = message("shop.Bill", "List<Item> items");

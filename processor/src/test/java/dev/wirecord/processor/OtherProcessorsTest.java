@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processors of other projects see the records, and where there are none javac has nothing to warn of. */
+@Tag("slow")
 class OtherProcessorsTest {
 
     private static final JavaFileObject PLAIN = source("org.example.Plain", "class Plain {}");
@@ -89,7 +90,6 @@ class OtherProcessorsTest {
 
     /** As with {@code -processor}, by the names that there have always been. */
     @Test
-    @Tag("slow")
     void processorsThatAreNamedClaimTheirAnnotations() {
         List<Processor> named = List.of(new SchemasProcessor(), new CodecProcessor(), new ProviderProcessor());
         assertEquals(

@@ -27,9 +27,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every request and response in every version, with seeded random values. */
+@Tag("slow")
 class EveryApiTest {
 
     private static final int SEEDS = 12;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The jar and the script that people start. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
+@Tag("slow")
 class PackagedIT {
 
     private static final Path JAR = Path.of("target", "wirecord.jar").toAbsolutePath();
@@ -107,7 +108,6 @@ class PackagedIT {
     }
 
     @Test
-    @Tag("slow")
     void theEnvironmentHasThePassword() throws Exception {
         try (KafkaServer server = KafkaServer.builder()
                 .sasl(SaslUsers.of(Map.of("alice", "s3cret")))
@@ -150,7 +150,6 @@ class PackagedIT {
                 "site -o site"
             })
     @EnabledOnOs(OS.LINUX)
-    @Tag("slow")
     void aFullDiskIsAnError(String arguments, @TempDir Path folder) throws Exception {
         String command = "cd " + folder + " && " + LAUNCHER + " " + arguments + " > /dev/full";
         Run run = run(Map.of(), REQUEST, "sh", "-c", command).expect(1);
@@ -159,7 +158,6 @@ class PackagedIT {
     }
 
     @Test
-    @Tag("slow")
     void aReaderThatHasEnoughIsNone() throws Exception {
         // The pipe holds less than the schemas of all versions.
         String command = LAUNCHER + " versions Fetch --json | head -n 1; " + LAUNCHER + " apis --json | true";
@@ -170,7 +168,6 @@ class PackagedIT {
     }
 
     @Test
-    @Tag("slow")
     void argumentsAreReadInAnyLocale() throws Exception {
         String json = "{\"clientSoftwareName\": \"\u00fc\", \"clientSoftwareVersion\": \"\"}";
         // Arguments of a child process are in the encoding of this one, and a script's are not.
@@ -197,7 +194,6 @@ class PackagedIT {
     }
 
     @Test
-    @Tag("slow")
     void aTildeIsTheHomeFolder(@TempDir Path home) throws Exception {
         Map<String, String> environment = Map.of("HOME", home.toString());
         String encode = LAUNCHER + " encode ApiVersions -v 0 {} --frame --client-id test --correlation-id 7";

@@ -10,11 +10,13 @@ import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Draft versions stay out of the lock until they are stable. */
+@Tag("slow")
 class DraftVersionTest extends LockFixture {
 
     private static final String STABLE = ", versions = \"0-1\"";

@@ -23,11 +23,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies each section of the page to the locked first release, and checks the results in the comments. */
+@Tag("slow")
 class EvolutionPageTest extends OrderFixture {
 
     private static final String FIRST_RELEASE = "The first release";

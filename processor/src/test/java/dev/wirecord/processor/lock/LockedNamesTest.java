@@ -1,9 +1,11 @@
 package dev.wirecord.processor.lock;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lock on enums that are encoded by name, and on {@code OpenEnum}. */
+@Tag("slow")
 class LockedNamesTest extends OrderFixture {
 
     @Test

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A locked layout follows its API key from one record to another. */
+@Tag("slow")
 class MovedKeyTest extends LockFixture {
 
     private static final JavaFileObject PLAIN = source("shop.PayRequest", "record PayRequest(int cents) {}");

@@ -9,11 +9,13 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A retired tag stays locked, and data that was stored with it stays readable. */
+@Tag("slow")
 class RetiredFieldsTest extends OrderFixture {
 
     private static final String DISCOUNT = "@(tag = 0) int discount";

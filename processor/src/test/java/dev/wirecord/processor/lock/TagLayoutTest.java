@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A released program may write a tag that it does not know in another version, so the tag must mean the same there. */
+@Tag("slow")
 class TagLayoutTest extends OrderFixture {
 
     private static final String TYPES = """
@@ -29,7 +30,6 @@ class TagLayoutTest extends OrderFixture {
             Marked | Tip.A
             Compact | Tip.A
             """)
-    @Tag("slow")
     void aTagWhoseLayoutDiffersNeedsANewVersion(String type, String path) throws IOException {
         release(order("0-1", "TaggedFields rest", TYPES));
 

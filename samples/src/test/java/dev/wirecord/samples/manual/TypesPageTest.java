@@ -35,10 +35,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of types.md and compares their code and output with the page. */
+@Tag("slow")
 class TypesPageTest {
 
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");

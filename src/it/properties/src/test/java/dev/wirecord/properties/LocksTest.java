@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A wire lock that was changed is refused, or the compilation makes it whole again. Were it taken for another lock, a
  * later edit could change the bytes of a version that is released.
  */
+@Tag("slow")
 class LocksTest {
 
     private static final List<JavaFileObject> MESSAGES = List.of(JavaFileObjects.forSourceString("gates.Gates", """
@@ -72,7 +73,6 @@ class LocksTest {
     private Path folder;
 
     @Test
-    @Tag("slow")
     void aChangedLockIsRefusedOrMadeWholeAgain() throws Exception {
         check(MESSAGES, LocksTest::content);
     }

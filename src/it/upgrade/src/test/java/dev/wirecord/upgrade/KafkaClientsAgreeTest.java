@@ -9,9 +9,11 @@ import dev.wirecord.oracle.DifferentialResult;
 import dev.wirecord.oracle.bridge.KafkaLibrary;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the newest catalog with the newest Kafka on few samples. The catalog module has the thorough comparison. */
+@Tag("slow")
 class KafkaClientsAgreeTest {
 
     private static final String IMPORTER = "processor/src/main/java/dev/wirecord/processor/schemas";

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every limit holds on server, proxy and mock, and a connection that exceeds one is closed with one log line. */
+@Tag("slow")
 class ConnectionLimitsTest {
     private static final HeartbeatRequest HEARTBEAT = new HeartbeatRequestBuilder().build();
     private static final HeartbeatResponse ALIVE = new HeartbeatResponseBuilder().build();
@@ -96,7 +97,6 @@ class ConnectionLimitsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void idleTimeoutClosesClientsThatAreSilentOrDoNotRead(Kind kind) throws Exception {
         try (ScriptedBroker broker = start(kind, DEFAULT.withIdleTimeout(Duration.ofSeconds(1)));
                 RawClient silent = new RawClient(broker.address());

@@ -26,12 +26,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Mixes requests and test-side methods on several threads. The seed fixes each thread's operations, but not their interleaving.
  * {@code -Dstress.seed} selects another seed.
  */
+@Tag("slow")
 class MockStressTest {
 
     private static final long SEED = Long.getLong("stress.seed", 1);

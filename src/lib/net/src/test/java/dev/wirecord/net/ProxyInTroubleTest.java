@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients and brokers do that a proxy has to survive, with Kafka's own clients where they decide. */
+@Tag("slow")
 class ProxyInTroubleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -181,7 +182,6 @@ class ProxyInTroubleTest {
 
     /** A port whose queue is full takes as long as a host that is down. */
     @Test
-    @Tag("slow")
     void clientsStartWhereABrokerAnswers() throws Exception {
         List<Socket> queue = new ArrayList<>();
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -58,6 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The proxy in front of brokers that are dead, newer, unusual or the proxy itself. */
+@Tag("slow")
 class ProxyUpstreamTest {
     private static final ApiVersionsRequest API_VERSIONS = new ApiVersionsRequestBuilder().build();
     private static final HeartbeatRequest HEARTBEAT = new HeartbeatRequestBuilder().build();
@@ -85,7 +86,6 @@ class ProxyUpstreamTest {
     }
 
     @Test
-    @Tag("slow")
     void bootstrapSkipsAHungBrokerOnceAndWaitsForTheLastCandidate() throws Exception {
         kafka.on(ApiVersionsRequest.class).onCall(1).delay(Duration.ofMillis(5500));
         try (KafkaServer hung = KafkaServer.start();
@@ -107,7 +107,6 @@ class ProxyUpstreamTest {
     }
 
     @Test
-    @Tag("slow")
     void bootstrapReturnsToASlowBrokerIfTheOthersAreDown() throws Exception {
         kafka.stopBroker(2);
         kafka.stopBroker(3);

@@ -20,9 +20,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A policy starts to deny a topic that is in a fetch session, whose requests no longer name it. */
+@Tag("slow")
 class RevokedTopicTest {
     private static final Duration POLL = Duration.ofMillis(20);
 

@@ -11,9 +11,11 @@ import dev.wirecord.oracle.bridge.KafkaLibrary;
 import dev.wirecord.support.Seeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The generated codecs against kafka-clients: the same bytes, the same values, the same refusals, in every version. */
+@Tag("slow")
 class OfficialMessagesTest {
 
     private static final int INSTANCES = Seeds.count(300);

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Packetizes the traffic of kafka-clients, and then drops, duplicates, reorders, splits and truncates the packets. Exchanges whose
  * bytes are all in the capture must keep their pairing and latency, and no exchange may be invented or mispaired.
  */
+@Tag("slow")
 class ImperfectCapturePropertyTest {
 
     private static final int ROUNDS = Integer.getInteger("capture.rounds", Seeds.count(60));

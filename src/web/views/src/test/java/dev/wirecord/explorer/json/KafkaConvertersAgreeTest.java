@@ -24,9 +24,11 @@ import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every message of Kafka 4.4 in every version, on drawn values: the JSON, bytes and refusals of Kafka's converters. */
+@Tag("slow")
 class KafkaConvertersAgreeTest {
 
     private static final int MESSAGE_VERSIONS = 744;
