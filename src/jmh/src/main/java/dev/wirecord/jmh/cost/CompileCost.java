@@ -14,11 +14,13 @@ final class CompileCost {
 
     private static final int RUNS = 3;
 
-    // Named, because JMH's own processor is on the same class path.
+    // Named, because JMH's own processor is on the same class path. The order is that of the service file.
     private static final List<String> PROCESSORS = List.of(
+            "dev.wirecord.processor.OpeningProcessor",
+            "dev.wirecord.processor.SchemasProcessor",
             "dev.wirecord.processor.CodecProcessor",
             "dev.wirecord.processor.ProviderProcessor",
-            "dev.wirecord.processor.SchemasProcessor");
+            "dev.wirecord.processor.ClosingProcessor");
 
     // A request and its response are neighbours, so an even number of schemas has no half of an API, which is an error.
     private static final Comparator<Path> WHOLE_APIS_FIRST =
@@ -67,6 +69,9 @@ final class CompileCost {
         var files = compiler.getStandardFileManager(null, null, null).getJavaFileObjects(source);
         if (!compiler.getTask(null, null, null, options, null, files).call()) {
             throw new IllegalStateException("the schemas in " + folder + " do not compile");
+        }
+        if (!Files.exists(classes.resolve("META-INF/services/dev.wirecord.codec.CodecProvider"))) {
+            throw new IllegalStateException("no codecs were generated from the schemas in " + folder);
         }
     }
 
