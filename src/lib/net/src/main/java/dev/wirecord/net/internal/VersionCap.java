@@ -29,7 +29,7 @@ public final class VersionCap {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Creates the cap of a mock. Its releases up to 4.4 have always capped a fork's records too, and tests rely on that. */
+    /** Creates the cap of a mock. A release up to 4.4 also caps a fork's records, because released programs rely on that. */
     public static VersionCap ofMock(ReleaseCap release, CodecRegistry registry) {
         return new VersionCap(release, registry, release::isSetWithinBaseline);
     }
