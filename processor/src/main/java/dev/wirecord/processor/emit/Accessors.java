@@ -47,30 +47,29 @@ final class Accessors {
 
     /** Returns the value that a write method encodes: the component, or the variable that {@link #convert} declared. */
     static CodeBlock wireValue(String record, FieldModel field) {
-        if (!field.isConverted()) {
-            return javaValue(record, field);
-        }
+        return field.isConverted() ? CodeBlock.of("$N", wireVariable(record, field)) : javaValue(record, field);
+    }
+
+    private static String wireVariable(String record, FieldModel field) {
         String local = "wire" + MethodNames.capitalised(field.schema().name());
-        return CodeBlock.of("$N", local.equals(record) ? local + "_" : local);
+        return local.equals(record) ? local + "_" : local;
     }
 
     /** Declares the wire values of a struct's converted fields. A value that the version drops is not converted. */
     void convert(StructModel struct, MethodBody body) {
         String record = names.variable(struct);
-        for (FieldModel field :
-                struct.fields().stream().filter(FieldModel::isConverted).toList()) {
+        body.forEach(struct.fields().stream().filter(FieldModel::isConverted).toList(), field -> {
             VersionBranch branch =
                     body.branch(version -> CodeBlock.of(field.schema().isPresent(version) ? "present" : ""));
             branch.groups().stream().filter(group -> !group.code().isEmpty()).forEach(group -> {
                 CodeBlock wire = toWire(field, javaValue(record, field));
                 Object unused = field.wireType().isPrimitive() ? Defaults.value(field) : "null";
                 body.statement(
-                        "$T $L =$W$L",
-                        field.wireType(),
-                        wireValue(record, field),
+                        "$L =$W$L",
+                        body.variable(field.wireType(), wireVariable(record, field)),
                         branch.isUniform() ? wire : CodeBlock.of("$L ? $L : $L", group.condition(), wire, unused));
             });
-        }
+        });
     }
 
     private CodeBlock toWire(FieldModel field, CodeBlock value) {

@@ -7,8 +7,9 @@ import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.ScalarType;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -60,14 +61,15 @@ final class Defaults {
 
     /** An expression for a record all of whose fields hold their defaults, given the expression for each. */
     static CodeBlock struct(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> defaults) {
-        List<CodeBlock> arguments = new ArrayList<>();
+        Map<String, CodeBlock> arguments = new HashMap<>();
         for (String component : struct.components()) {
-            arguments.add(
+            arguments.put(
+                    component,
                     component.equals(struct.taggedFields())
                             ? CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS)
                             : defaults.apply(struct, struct.field(component)));
         }
-        return CodeBlock.of("new $T($L)", struct.className(), CodeBlock.join(arguments, ",$W"));
+        return ConstructorCall.expression(struct, arguments);
     }
 
     /** Whether the field's default is a record, which may refuse to be made. */

@@ -1,5 +1,7 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
@@ -34,9 +36,8 @@ final class FixedReadRun {
         if (fields.size() == 1) {
             FieldModel field = fields.get(0);
             body.statement(
-                    "$T $N =$Win.read$L()",
-                    field.wireType(),
-                    locals.of(field.component()),
+                    "$L =$Win.read$L()",
+                    body.variable(field.wireType(), locals.of(field.component())),
                     Encodings.typeName(field.scalar()));
         } else if (fields.size() > 1) {
             get(body, 0);
@@ -46,12 +47,12 @@ final class FixedReadRun {
 
     /** Reads the run, and behind it the tag section of a struct that knows no tagged fields, and keeps the others. */
     void endWithTaggedFields(MethodBody body) {
-        String unknown = locals.of(struct.taggedFields());
+        CodeBlock unknown = body.variable(RuntimeNames.TAGGED_FIELDS, locals.of(struct.taggedFields()));
         if (fields.isEmpty()) {
-            body.statement("$T $N = in.readTaggedFields()", RuntimeNames.TAGGED_FIELDS, unknown);
+            body.statement("$L = in.readTaggedFields()", unknown);
         } else {
             int behind = get(body, 1);
-            body.statement("$T $N = in.getTaggedFields(at + $L)", RuntimeNames.TAGGED_FIELDS, unknown, behind);
+            body.statement("$L = in.getTaggedFields(at + $L)", unknown, behind);
         }
         fields.clear();
     }
@@ -59,14 +60,13 @@ final class FixedReadRun {
     /** Gets the fields from a run that is longer by some bytes, and returns how many bytes the fields take. */
     private int get(MethodBody body, int more) {
         int size = fields.stream().mapToInt(field -> field.scalar().size()).sum();
-        body.statement(declared ? "at = in.take($L)" : "int at = in.take($L)", size + more);
+        body.statement("$L = in.take($L)", declared ? "at" : body.variable(TypeName.INT, "at"), size + more);
         declared = true;
         int offset = 0;
         for (FieldModel field : fields) {
             body.statement(
-                    "$T $N =$Win.get$L($L)",
-                    field.wireType(),
-                    locals.of(field.component()),
+                    "$L =$Win.get$L($L)",
+                    body.variable(field.wireType(), locals.of(field.component())),
                     Encodings.typeName(field.scalar()),
                     offset == 0 ? "at" : "at + " + offset);
             offset += field.scalar().size();

@@ -28,6 +28,11 @@ final class LocalNames {
         return byComponent.get(component);
     }
 
+    /** Allocates the variable for a component's constructor argument. */
+    String argumentOf(String component) {
+        return scope.claim(component + "Argument");
+    }
+
     /** The variable that says whether a component has been read. */
     String flagOf(String component) {
         return flags.computeIfAbsent(component, name -> scope.claim("has" + MethodNames.capitalised(name)));

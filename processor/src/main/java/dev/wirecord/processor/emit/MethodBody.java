@@ -3,9 +3,11 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.StructModel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import javax.lang.model.element.Modifier;
 
@@ -24,7 +26,8 @@ final class MethodBody {
 
     private final VersionTakers takers;
     private final List<Integer> versions;
-    private final CodeBlock.Builder code = CodeBlock.builder();
+    private final SplitMethod split;
+    private CodeBlock.Builder code = CodeBlock.builder();
     private boolean usesVersion;
 
     /**
@@ -36,6 +39,71 @@ final class MethodBody {
     MethodBody(VersionTakers takers, List<Integer> versions) {
         this.takers = takers;
         this.versions = versions;
+        this.split = null;
+    }
+
+    /** Begins a body that handles each field of {@code struct}, and that is split into parts if the struct is wide. */
+    MethodBody(VersionTakers takers, List<Integer> versions, StructModel struct, SplitMethod.Result result) {
+        this.takers = takers;
+        this.versions = versions;
+        this.split = SplitMethod.isWide(struct) ? new SplitMethod(result) : null;
+    }
+
+    boolean isSplit() {
+        return split != null;
+    }
+
+    /** Declares a variable that all parts can use, and returns the left side of its first assignment. */
+    CodeBlock variable(TypeName type, String name) {
+        if (!isSplit()) {
+            return CodeBlock.of("$T $N", type, name);
+        }
+        split.addField(type, name);
+        return CodeBlock.of("$N", name);
+    }
+
+    /** Declares a {@link #variable} without a value. */
+    void declare(TypeName type, String name) {
+        CodeBlock variable = variable(type, name);
+        if (!isSplit()) {
+            statement("$L", variable);
+        }
+    }
+
+    /** Emits the statements for each item. A split body moves them into parts. */
+    <T> void forEach(List<T> items, Consumer<T> emit) {
+        forEach(items, emit, () -> {});
+    }
+
+    /** Emits the statements for each item. A split body moves them into parts, and ends each with {@code flush}. */
+    <T> void forEach(List<T> items, Consumer<T> emit, Runnable flush) {
+        if (!isSplit()) {
+            items.forEach(emit);
+            return;
+        }
+        for (List<T> group : SplitMethod.partition(items)) {
+            CodeBlock part = capture(() -> {
+                group.forEach(emit);
+                flush.run();
+            });
+            if (!part.isEmpty()) {
+                add(split.extract(part));
+            }
+        }
+    }
+
+    /** Emits one part of a split body, which takes the named {@code int} variables, and returns its call. */
+    CodeBlock part(TypeName returns, Runnable emit, String... variables) {
+        return split.addPart(returns, capture(emit), variables);
+    }
+
+    private CodeBlock capture(Runnable emit) {
+        CodeBlock.Builder outer = code;
+        code = CodeBlock.builder();
+        emit.run();
+        CodeBlock captured = code.build();
+        code = outer;
+        return captured;
     }
 
     void statement(String format, Object... args) {
@@ -96,6 +164,16 @@ final class MethodBody {
             takers.names.add(name);
             method.addParameter(TypeName.INT, "version");
         }
-        return method.addCode(code.build()).build();
+        if (isSplit()) {
+            method.addCode(returns.equals(TypeName.VOID) ? "$L;\n" : "return $L;\n", toExpression(returns));
+        } else {
+            method.addCode(code.build());
+        }
+        return method.build();
+    }
+
+    /** Ends a split body, and returns the expression that runs it. */
+    CodeBlock toExpression(TypeName returns) {
+        return split.run(returns, code.build());
     }
 }

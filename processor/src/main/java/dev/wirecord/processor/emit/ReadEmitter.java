@@ -9,7 +9,6 @@ import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.FieldSchema;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ final class ReadEmitter {
 
     /** The method that reads one struct. */
     MethodSpec struct(StructModel struct) {
-        MethodBody body = new MethodBody(takers, span.versionsOf(struct));
+        MethodBody body = new MethodBody(takers, span.versionsOf(struct), struct, SplitMethod.Result.NONE);
         body.statement("return $L", instance(struct, body));
         return body.toMethod(names.read(struct, span), struct.className(), RuntimeNames.INPUT, "in");
     }
@@ -52,9 +51,10 @@ final class ReadEmitter {
         LocalNames locals = new LocalNames(struct);
         FixedReadRun run = new FixedReadRun(span, struct, locals);
         Map<String, CodeBlock> arguments = new HashMap<>();
-        for (FieldModel field : struct.fields()) {
-            arguments.put(field.component(), argument(field, struct, body, locals, run));
-        }
+        body.forEach(
+                struct.fields(),
+                field -> arguments.put(field.component(), argument(field, struct, body, locals, run)),
+                () -> run.end(body));
         if (span.isFlexible(struct)) {
             new TaggedReadEmitter(this, struct, span, locals).emit(body, run, arguments);
         } else {
@@ -63,9 +63,7 @@ final class ReadEmitter {
                 arguments.put(struct.taggedFields(), CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS));
             }
         }
-        List<CodeBlock> ordered = new ArrayList<>();
-        struct.components().forEach(component -> ordered.add(arguments.get(component)));
-        return CodeBlock.of("new $T($L)", struct.className(), CodeBlock.join(ordered, ",$W"));
+        return ConstructorCall.emit(struct, arguments, locals, body);
     }
 
     /**
@@ -99,7 +97,7 @@ final class ReadEmitter {
         if (span.versionsOf(struct).stream().anyMatch(schema::isPositional)) {
             if (!run.add(field)) {
                 run.end(body);
-                positional(field, struct, local, initialValue(field, tagged), body);
+                positional(field, struct, locals.of(field.component()), initialValue(field, tagged), body);
             }
         } else if (!tagged) {
             return accessors.defaultArgument(struct, field);
@@ -127,13 +125,16 @@ final class ReadEmitter {
     }
 
     /** Reads a field at its place into a local variable, which gets another value in versions that lack the field there. */
-    private void positional(FieldModel field, StructModel owner, CodeBlock local, CodeBlock other, MethodBody body) {
+    private void positional(FieldModel field, StructModel owner, String local, CodeBlock other, MethodBody body) {
         FieldSchema schema = field.schema();
         VersionBranch branch =
                 body.branch(version -> schema.isPositional(version) ? value(field, owner, version, body) : other);
         List<VersionBranch.Group> groups = branch.groups();
         if (branch.isUniform()) {
-            body.statement("$T $L =$W$L", field.wireType(), local, groups.get(0).code());
+            body.statement(
+                    "$L =$W$L",
+                    body.variable(field.wireType(), local),
+                    groups.get(0).code());
         } else if (groups.size() == 2) {
             int first = groups.get(1).code().equals(other) ? 0 : 1;
             VersionBranch.Group chosen = groups.get(first);
@@ -141,21 +142,20 @@ final class ReadEmitter {
             CodeBlock either = CodeBlock.of("$L ? $L : $L", chosen.condition(), operand(chosen.code()), last);
             boolean isLong = either.toString().length() > MAX_CONDITIONAL;
             body.statement(
-                    isLong ? "$T $L = $L\n? $L\n: $L" : "$T $L = $L ? $L : $L",
-                    field.wireType(),
-                    local,
+                    isLong ? "$L = $L\n? $L\n: $L" : "$L = $L ? $L : $L",
+                    body.variable(field.wireType(), local),
                     chosen.condition(),
                     operand(chosen.code()),
                     last);
         } else if (Defaults.isStruct(field)) {
-            body.statement("$T $L", field.wireType(), local);
+            body.declare(field.wireType(), local);
             body.add(body.branch(version -> CodeBlock.of(
                             "$L = $L;\n",
                             local,
                             schema.isPositional(version) ? value(field, owner, version, body) : other))
                     .toStatements());
         } else {
-            body.statement("$T $L = $L", field.wireType(), local, other);
+            body.statement("$L = $L", body.variable(field.wireType(), local), other);
             body.add(body.branch(version -> schema.isPositional(version)
                             ? CodeBlock.of("$L = $L;\n", local, value(field, owner, version, body))
                             : CodeBlock.of(""))

@@ -54,7 +54,7 @@ final class RepresentableEmitter {
      * @param isFlexible whether a version has tag sections
      */
     MethodSpec struct(StructModel struct, List<Integer> versions, IntPredicate isFlexible) {
-        MethodBody body = new MethodBody(takers, versions);
+        MethodBody body = new MethodBody(takers, versions, struct, SplitMethod.Result.NONE);
         String parameter = names.variable(struct);
         body.statement("requireNonNull($N, $S)", parameter, struct.schema().name());
         boolean looksForNulls = looksForNulls(struct);
@@ -66,13 +66,13 @@ final class RepresentableEmitter {
         if (looksForNulls) {
             body.end();
         }
-        for (FieldModel field : struct.fields()) {
+        body.forEach(struct.fields(), field -> {
             CodeBlock value = Accessors.javaValue(parameter, field);
             if (!isUsed(field)) {
                 refuseNull(field, value, body);
             }
             refuseAbsent(field, value, body);
-        }
+        });
         if (struct.keepsTaggedFields()) {
             String component = struct.taggedFields();
             CodeBlock value = CodeBlock.of("$N.$N()", parameter, component);
@@ -111,11 +111,9 @@ final class RepresentableEmitter {
     }
 
     private static void refuseUsedNulls(StructModel struct, String parameter, MethodBody body) {
-        for (FieldModel field : struct.fields()) {
-            if (isUsed(field)) {
-                refuseNull(field, Accessors.javaValue(parameter, field), body);
-            }
-        }
+        List<FieldModel> used =
+                struct.fields().stream().filter(RepresentableEmitter::isUsed).toList();
+        body.forEach(used, field -> refuseNull(field, Accessors.javaValue(parameter, field), body));
         if (struct.keepsTaggedFields()) {
             body.statement("requireNonNull($1N.$2N(), $2S)", parameter, struct.taggedFields());
         }
@@ -125,17 +123,19 @@ final class RepresentableEmitter {
      * Refuses what is dropped otherwise, for an output that wants everything. Whether there is such a field is returned.
      */
     private boolean refuseDropped(StructModel struct, List<Integer> versions, String parameter, MethodBody body) {
-        boolean isAny = false;
-        for (FieldModel field : struct.fields()) {
-            FieldSchema schema = field.schema();
-            if (isRequest && schema.ignorable() && !versions.stream().allMatch(schema::isPresent)) {
-                CodeBlock isDropped = CodeBlock.of(
-                        "out.refusesDrops() && $L", accessors.isGiven(field, Accessors.javaValue(parameter, field)));
-                isAny |= refuse(
-                        body, version -> schema.isPresent(version) ? CodeBlock.of("") : isDropped, notInVersion(field));
-            }
-        }
-        return isAny;
+        List<FieldModel> dropped = struct.fields().stream()
+                .filter(field -> isRequest && field.schema().ignorable())
+                .filter(field -> !versions.stream().allMatch(field.schema()::isPresent))
+                .toList();
+        body.forEach(dropped, field -> {
+            CodeBlock isDropped = CodeBlock.of(
+                    "out.refusesDrops() && $L", accessors.isGiven(field, Accessors.javaValue(parameter, field)));
+            refuse(
+                    body,
+                    version -> field.schema().isPresent(version) ? CodeBlock.of("") : isDropped,
+                    notInVersion(field));
+        });
+        return !dropped.isEmpty();
     }
 
     private static CodeBlock notInVersion(FieldModel field) {
@@ -202,14 +202,12 @@ final class RepresentableEmitter {
                 notInVersion(field));
     }
 
-    /** Throws {@code error} in the versions that have a condition, when it holds; returns whether any version has one. */
-    private static boolean refuse(MethodBody body, IntFunction<CodeBlock> condition, CodeBlock error) {
-        List<CodeBlock> conditions = body.branch(condition).conditions();
-        for (CodeBlock refused : conditions) {
+    /** Throws {@code error} in the versions that have a condition, when it holds. */
+    private static void refuse(MethodBody body, IntFunction<CodeBlock> condition, CodeBlock error) {
+        for (CodeBlock refused : body.branch(condition).conditions()) {
             body.begin("if ($L)", refused);
             body.statement("throw $L", error);
             body.end();
         }
-        return !conditions.isEmpty();
     }
 }

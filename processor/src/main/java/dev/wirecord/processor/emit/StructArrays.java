@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.Carrier;
@@ -30,10 +31,13 @@ final class StructArrays {
 
     /**
      * Whether the struct is nothing but an element of arrays. The loop over an array has its code then: the JIT compiles
-     * the two as one, and does not call a method for each element because it compiled that one first.
+     * the two as one, and does not call a method for each element because it compiled that one first. A wide
+     * struct is too large for that.
      */
     boolean areAllOf(StructModel struct) {
-        return existOf(struct) && fields(struct).stream().allMatch(FieldModel::isArray);
+        return existOf(struct)
+                && !SplitMethod.isWide(struct)
+                && fields(struct).stream().allMatch(FieldModel::isArray);
     }
 
     /** Returns the forms that arrays of the struct have. */
@@ -64,8 +68,25 @@ final class StructArrays {
         return new MinimumSizes(message.schema(), version).ofElement(struct.schema(), span.flexible());
     }
 
+    /** Emits the check that rejects more elements without bytes than a reader accepts. */
+    void limitEmptyElements(StructModel struct, MethodBody body) {
+        CodeBlock isTooLong = CodeBlock.of("elements.size() > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
+        for (CodeBlock condition : body.branch(version -> isEmpty(struct, version) ? isTooLong : CodeBlock.of(""))
+                .conditions()) {
+            body.begin("if ($L)", condition);
+            body.statement(
+                    "throw $T.of($S + elements.size() + $S + $T.MAX_EMPTY_ELEMENTS + $S)",
+                    RuntimeNames.INVALID_VALUE,
+                    "array length ",
+                    " exceeds the limit of ",
+                    RuntimeNames.OUTPUT,
+                    " empty elements");
+            body.end();
+        }
+    }
+
     /** Returns whether the struct takes no bytes in a version. */
-    boolean isEmpty(StructModel struct, int version) {
+    private boolean isEmpty(StructModel struct, int version) {
         return !span.isFlexible(struct)
                 && struct.fields().stream()
                         .filter(field -> field.schema().isPositional(version))

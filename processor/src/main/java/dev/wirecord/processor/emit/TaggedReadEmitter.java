@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
@@ -44,7 +45,7 @@ final class TaggedReadEmitter {
         body.statement("tag = in.readTag(tag)");
         body.statement("int end = in.readTaggedFieldEndIndex()");
         body.begin("switch (tag)");
-        known.forEach(field -> emitCase(field, body));
+        emitCases(known, body);
         for (FieldModel field : struct.retired()) {
             body.add(CodeBlock.of(
                     "case $L -> in.skipToIndex(end); // retired\n",
@@ -78,21 +79,24 @@ final class TaggedReadEmitter {
     private void declareLocals(List<FieldModel> known, MethodBody body) {
         List<Integer> versions = span.versionsOf(struct);
         body.add(CodeBlock.of("\n"));
-        for (FieldModel field : known) {
+        body.forEach(known, field -> {
             boolean declared = versions.stream().anyMatch(field.schema()::isPositional);
             if (!declared && versions.stream().anyMatch(field.schema()::isTagged)) {
                 body.statement(
-                        "$T $N = $L",
-                        field.wireType(),
-                        locals.of(field.component()),
+                        "$L = $L",
+                        body.variable(field.wireType(), locals.of(field.component())),
                         ReadEmitter.initialValue(field, true));
             }
             if (isFlagged(field)) {
-                body.statement("boolean $N = $L", locals.flagOf(field.component()), isAtItsPlace(field, body));
+                body.statement(
+                        "$L = $L",
+                        body.variable(TypeName.BOOLEAN, locals.flagOf(field.component())),
+                        isAtItsPlace(field, body));
             }
-        }
+        });
         if (struct.keepsTaggedFields()) {
-            body.statement("$1T $2N = $1T.NONE", RuntimeNames.TAGGED_FIELDS_COLLECTOR, unknownLocal());
+            TypeName collector = RuntimeNames.TAGGED_FIELDS_COLLECTOR;
+            body.statement("$L = $T.NONE", body.variable(collector, unknownLocal()), collector);
         }
     }
 
@@ -112,6 +116,24 @@ final class TaggedReadEmitter {
                 .map(VersionBranch.Group::condition)
                 .findFirst()
                 .orElse("false");
+    }
+
+    private void emitCases(List<FieldModel> known, MethodBody body) {
+        if (!body.isSplit()) {
+            known.forEach(field -> emitCase(field, body));
+            return;
+        }
+        for (List<FieldModel> group : SplitMethod.partition(known)) {
+            Runnable cases = () -> {
+                body.begin("switch (tag)");
+                group.forEach(field -> emitCase(field, body));
+                body.end();
+            };
+            CodeBlock tags = group.stream()
+                    .map(field -> CodeBlock.of("$L", field.schema().tag()))
+                    .collect(CodeBlock.joining(",$W"));
+            body.statement("case $L -> $L", tags, body.part(TypeName.VOID, cases, "tag"));
+        }
     }
 
     private void emitCase(FieldModel field, MethodBody body) {

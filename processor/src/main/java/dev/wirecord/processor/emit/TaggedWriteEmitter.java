@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.ScalarType;
@@ -39,12 +40,12 @@ final class TaggedWriteEmitter {
         }
         body.add(CodeBlock.of("\n"));
         List<CodeBlock> counted = new ArrayList<>();
-        for (FieldModel field : known) {
+        body.forEach(known, field -> {
             for (CodeBlock isWritten : presence(field, body).conditions()) {
                 counted.add(CodeBlock.of("$N ? 1 : 0", MethodNames.flag(field)));
-                body.statement("boolean $N = $L", MethodNames.flag(field), isWritten);
+                body.statement("$L = $L", body.variable(TypeName.BOOLEAN, MethodNames.flag(field)), isWritten);
             }
-        }
+        });
         if (struct.keepsTaggedFields()) {
             counted.add(CodeBlock.of("$L.size()", unknown()));
         }
@@ -52,9 +53,7 @@ final class TaggedWriteEmitter {
             return CodeBlock.of("out.putNoTaggedFields(at)");
         }
         body.add(count(counted));
-        for (FieldModel field : known) {
-            emitField(field, body);
-        }
+        body.forEach(known, field -> emitField(field, body));
         return struct.keepsTaggedFields()
                 ? CodeBlock.of("$L.put(out, at, $L)", unknown(), struct.schema().tagCount())
                 : WriteEmitter.AT;

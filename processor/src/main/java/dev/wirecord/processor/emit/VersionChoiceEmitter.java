@@ -81,8 +81,9 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
     }
 
     private MethodSpec method(StructModel struct, List<Integer> versions) {
-        MethodBody body = new MethodBody(new MethodBody.VersionTakers(), versions);
-        for (FieldModel field : struct.fields()) {
+        MethodBody body =
+                new MethodBody(new MethodBody.VersionTakers(), versions, struct, SplitMethod.Result.CANDIDATE);
+        body.forEach(struct.fields(), field -> {
             Versions present = field.schema().versions();
             CodeBlock isNull = CodeBlock.of("$L == null", Accessors.javaValue("value", field));
             reject(body, version -> version < present.lowest() ? isLost(field) : NONE, present.lowest());
@@ -91,7 +92,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                     body,
                     version -> present.contains(version) && lacksNull(field, version) ? isNull : NONE,
                     NestedStructs.NEXT_VERSION);
-        }
+        });
         if (struct.keepsTaggedFields()) {
             CodeBlock unknown = CodeBlock.of("value.$N()", struct.taggedFields());
             reject(
@@ -102,7 +103,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
         }
         // Last, because a loop costs more than the checks above.
         Set<String> locals = new HashSet<>();
-        for (FieldModel field : struct.fields()) {
+        body.forEach(struct.fields(), field -> {
             if (versions.stream().anyMatch(version -> hasNestedCheck(field, version))) {
                 Versions present = field.schema().versions();
                 OptionalInt end =
@@ -114,7 +115,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                 body.add(body.branch(version -> hasNestedCheck(field, version) ? check : NONE)
                         .toStatements());
             }
-        }
+        });
         body.statement("return $N", body.version());
         MethodSpec method = body.toMethod(names.nextCandidate(struct), TypeName.INT, struct.className(), "value");
         return referenceTakers.contains(struct)

@@ -43,7 +43,7 @@ final class WriteEmitter {
 
     /** The method that writes one struct. */
     MethodSpec struct(StructModel struct) {
-        MethodBody body = new MethodBody(takers, span.versionsOf(struct));
+        MethodBody body = new MethodBody(takers, span.versionsOf(struct), struct, SplitMethod.Result.POSITION);
         body.statement("return $L", fields(struct, body));
         return method(body, names.write(struct, span), struct.className(), names.variable(struct));
     }
@@ -54,19 +54,7 @@ final class WriteEmitter {
         body.statement("$L", representable.call(struct, variable, body));
         accessors.convert(struct, body);
         FixedWriteRun run = new FixedWriteRun(span, struct, names);
-        for (FieldModel field : struct.fields()) {
-            if (run.add(field)) {
-                continue;
-            }
-            if (span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
-                run.end(body);
-            }
-            CodeBlock value = Accessors.wireValue(variable, field);
-            body.add(body.branch(version -> field.schema().isPositional(version)
-                            ? positional(field, struct, value, version, body)
-                            : CodeBlock.of(""))
-                    .toStatements());
-        }
+        body.forEach(struct.fields(), field -> field(field, struct, run, body), () -> run.end(body));
         if (span.isFlexible(struct)) {
             return new TaggedWriteEmitter(this, struct, variable).emit(body, run);
         }
@@ -74,12 +62,20 @@ final class WriteEmitter {
         return AT;
     }
 
+    private void field(FieldModel field, StructModel struct, FixedWriteRun run, MethodBody body) {
+        if (!run.add(field) && span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
+            run.end(body);
+            body.add(body.branch(version -> positional(field, struct, version, body))
+                    .toStatements());
+        }
+    }
+
     /** The method that writes an array of structs, its length included. */
     MethodSpec array(StructModel struct, ArrayForm form) {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
-        limitEmptyElements(struct, body);
+        arrays.limitEmptyElements(struct, body);
         // The variable of the struct is the only other name in the method that a program chooses.
         String suffix = names.variable(struct).startsWith("set") ? "_" : "";
         String start = "setStart" + suffix;
@@ -117,24 +113,6 @@ final class WriteEmitter {
         return names.writeArray(struct, span, form.compact()) + (form.sorted() ? "Sorted" : "");
     }
 
-    /** Rejects more elements without bytes than a reader accepts. */
-    private void limitEmptyElements(StructModel struct, MethodBody body) {
-        CodeBlock isTooLong = CodeBlock.of("elements.size() > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
-        for (CodeBlock condition : body.branch(
-                        version -> arrays.isEmpty(struct, version) ? isTooLong : CodeBlock.of(""))
-                .conditions()) {
-            body.begin("if ($L)", condition);
-            body.statement(
-                    "throw $T.of($S + elements.size() + $S + $T.MAX_EMPTY_ELEMENTS + $S)",
-                    RuntimeNames.INVALID_VALUE,
-                    "array length ",
-                    " exceeds the limit of ",
-                    RuntimeNames.OUTPUT,
-                    " empty elements");
-            body.end();
-        }
-    }
-
     private static MethodSpec method(MethodBody body, String name, TypeName type, String parameter) {
         return body.toMethod(name, TypeName.INT, RuntimeNames.OUTPUT, "out", TypeName.INT, "at", type, parameter);
     }
@@ -145,7 +123,11 @@ final class WriteEmitter {
         }
     }
 
-    private CodeBlock positional(FieldModel field, StructModel owner, CodeBlock value, int version, MethodBody body) {
+    private CodeBlock positional(FieldModel field, StructModel owner, int version, MethodBody body) {
+        if (!field.schema().isPositional(version)) {
+            return CodeBlock.of("");
+        }
+        CodeBlock value = Accessors.wireValue(names.variable(owner), field);
         if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
             return nullableStruct("putStructMarker", field, value, body);
         }

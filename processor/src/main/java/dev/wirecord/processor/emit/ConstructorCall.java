@@ -1,0 +1,60 @@
+package dev.wirecord.processor.emit;
+
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.StructModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Emits the expression that calls the canonical constructor of a record. */
+final class ConstructorCall {
+
+    private ConstructorCall() {}
+
+    /** Returns the call as a self-contained expression, given each component's argument. */
+    static CodeBlock expression(StructModel struct, Map<String, CodeBlock> arguments) {
+        MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of(), struct, SplitMethod.Result.NONE);
+        CodeBlock call = emit(struct, arguments, new LocalNames(struct), body);
+        if (!body.isSplit()) {
+            return call;
+        }
+        body.statement("return $L", call);
+        return body.toExpression(struct.className());
+    }
+
+    /** Returns the call for use in {@code body}, given each component's argument. Arguments are evaluated in order. */
+    static CodeBlock emit(StructModel struct, Map<String, CodeBlock> arguments, LocalNames locals, MethodBody body) {
+        if (!body.isSplit()) {
+            return call(struct, struct.components().stream().map(arguments::get));
+        }
+        // C2 cannot compile the call, so conversions and defaults are evaluated in other parts.
+        List<String> variables = new ArrayList<>();
+        body.forEach(struct.components(), component -> {
+            CodeBlock argument = arguments.get(component);
+            String variable = locals.of(component);
+            if (!CodeBlock.of("$N", variable).equals(argument)) {
+                variable = locals.argumentOf(component);
+                body.statement("$L =$W$L", body.variable(type(struct, component), variable), argument);
+            }
+            variables.add(variable);
+        });
+        return body.part(struct.className(), () -> {
+            // The copies make this part larger than FreqInlineSize. C2 would otherwise inline it, and then reject
+            // each of its callers too.
+            variables.forEach(variable -> body.statement("var $1N = this.$1N", variable));
+            body.statement("return $L", call(struct, variables.stream().map(variable -> CodeBlock.of("$N", variable))));
+        });
+    }
+
+    private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments) {
+        return CodeBlock.of("new $T($L)", struct.className(), arguments.collect(CodeBlock.joining(",$W")));
+    }
+
+    private static TypeName type(StructModel struct, String component) {
+        return component.equals(struct.taggedFields())
+                ? RuntimeNames.TAGGED_FIELDS
+                : struct.field(component).javaType();
+    }
+}
