@@ -13,11 +13,14 @@
 
   <artifactId>wirecord-jmh</artifactId>
   <name>Wirecord benchmarks</name>
-  <description>Measures codecs against kafka-clients, Protobuf, Avro and codecs written by hand. Never shipped.</description>
+  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE and codecs written by hand. Never shipped.</description>
 
   <properties>
     <avro.version>1.12.2</avro.version>
+    <fory.version>1.6.0</fory.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Brings Agrona 1.23, which needs no JVM options, unlike Agrona 2. -->
+    <sbe.version>1.33.2</sbe.version>
   </properties>
 
   <dependencies>
@@ -49,6 +52,10 @@
       <artifactId>wirecord-net</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-serde</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
@@ -78,6 +85,17 @@
       <groupId>org.apache.avro</groupId>
       <artifactId>avro</artifactId>
       <version>${avro.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.fory</groupId>
+      <artifactId>fory-core</artifactId>
+      <version>${fory.version}</version>
+    </dependency>
+    <!-- The stub generator, and through it Agrona, which the stubs use. -->
+    <dependency>
+      <groupId>uk.co.real-logic</groupId>
+      <artifactId>sbe-tool</artifactId>
+      <version>${sbe.version}</version>
     </dependency>
   </dependencies>
 
@@ -117,6 +135,45 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sbe-stubs</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>uk.co.real_logic.sbe.SbeTool</argument>
+                <argument>src/main/sbe/values.xml</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
+            </configuration>
+          </execution>
+          <execution>
+            <id>wide-records</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>src/main/generator/WideRecordSources.java</argument>
+                <argument>${project.build.directory}/generated-sources/wide</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/wide</sourceRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
@@ -141,6 +198,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- BenchmarksTest does not fork, and Fory needs this option on JDK 25. -->
+          <argLine>${test.jvm} --add-opens=java.base/java.lang.invoke=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <!-- The smoke test measures nothing, so it need not wait for somebody who does. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>

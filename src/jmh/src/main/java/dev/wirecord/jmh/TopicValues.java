@@ -1,13 +1,17 @@
 package dev.wirecord.jmh;
 
+import dev.wirecord.jmh.value.AvroFormats;
 import dev.wirecord.jmh.value.Format;
+import dev.wirecord.jmh.value.ForyFormats;
+import dev.wirecord.jmh.value.ProtobufFormats;
+import dev.wirecord.jmh.value.SbeFormats;
 import dev.wirecord.jmh.value.Shape;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import dev.wirecord.jmh.value.WirecordFormats;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -15,65 +19,106 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** Version-prefixed values to and from {@code byte[]}, beside the generated classes of Protobuf and Avro. */
+/**
+ * Serializes and deserializes topic values through Kafka's {@code Serializer} and {@code Deserializer}, to and from
+ * {@code byte[]}. The suffix of a benchmark's name selects the library.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
+// Fory needs this on JDK 25, where it does not use Unsafe.
+@Fork(jvmArgsPrepend = "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED")
 public class TopicValues {
 
     @Param
     public Shape shape;
 
-    /** How often each library encodes and decodes every shape first, so that it is not compiled for one alone. */
+    /** How often the library serializes and deserializes every shape first. */
     @Param("2000")
     public int profile;
 
-    private Shape.Formats formats;
+    private Format<?> format;
 
+    /** Sets up only the measured library, because loading the others would slow down the start of every fork. */
     @Setup(Level.Trial)
-    public void setUp() throws IOException {
-        List<Format<?, ?>> all = new ArrayList<>();
-        for (Shape other : Shape.values()) {
-            Shape.Formats each = other.formats();
-            all.addAll(List.of(each.ours(), each.protobuf(), each.avro()));
-        }
-        for (int i = 0; i < profile; i++) {
-            for (Format<?, ?> format : all) {
-                format.encode();
-                format.decode();
-            }
-        }
-        formats = shape.formats();
+    public void setUp(BenchmarkParams params) {
+        Function<Shape, Format<?>> library = library(params.getBenchmark().replaceFirst(".*serialize", ""));
+        Format.warmUp(library, profile);
+        format = library.apply(shape);
+    }
+
+    private static Function<Shape, Format<?>> library(String side) {
+        return switch (side) {
+            case "Ours" -> WirecordFormats.SERDE::of;
+            case "Bare" -> WirecordFormats.BARE::of;
+            case "Rebuilt" -> WirecordFormats.REBUILT::of;
+            case "Protobuf" -> ProtobufFormats::of;
+            case "Avro" -> AvroFormats::of;
+            case "Fory" -> ForyFormats::of;
+            case "Sbe" -> SbeFormats::of;
+            default -> throw new IllegalArgumentException("unknown side: " + side);
+        };
     }
 
     @Benchmark
-    public byte[] encodeOurs() throws IOException {
-        return formats.ours().encode();
+    public byte[] serializeOurs() {
+        return format.serialize();
     }
 
     @Benchmark
-    public byte[] encodeProtobuf() throws IOException {
-        return formats.protobuf().encode();
+    public byte[] serializeRebuilt() {
+        return format.serialize();
     }
 
     @Benchmark
-    public byte[] encodeAvro() throws IOException {
-        return formats.avro().encode();
+    public byte[] serializeProtobuf() {
+        return format.serialize();
     }
 
     @Benchmark
-    public Object decodeOurs() throws IOException {
-        return formats.ours().decode();
+    public byte[] serializeAvro() {
+        return format.serialize();
     }
 
     @Benchmark
-    public Object decodeProtobuf() throws IOException {
-        return formats.protobuf().decode();
+    public byte[] serializeFory() {
+        return format.serialize();
     }
 
     @Benchmark
-    public Object decodeAvro() throws IOException {
-        return formats.avro().decode();
+    public byte[] serializeSbe() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public Object deserializeOurs() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeBare() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeProtobuf() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeAvro() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeFory() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeSbe() {
+        return format.deserialize();
     }
 }

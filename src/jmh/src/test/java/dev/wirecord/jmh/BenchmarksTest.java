@@ -40,7 +40,9 @@ class BenchmarksTest {
         for (Scenario scenario : Scenario.values()) {
             assertTrue(table.contains("| Codecs " + scenario + " encode |"), table);
         }
-        assertTrue(table.indexOf("| TopicValues EVENT encode |") > table.indexOf("protobuf/ours"), table);
+        assertTrue(table.indexOf("| TopicValues CLICK serialize |") > table.indexOf("protobuf/ours"), table);
+        assertTrue(table.indexOf("| LargeValues serialize |") > table.indexOf("ours/baseline"), table);
+        assertTrue(table.contains("Geometric mean of fory/ours over 12 rows"), table);
         assertEquals(0, table.lines().filter(line -> line.contains("NaN")).count(), table);
     }
 }

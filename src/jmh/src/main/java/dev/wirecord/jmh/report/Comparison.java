@@ -30,7 +30,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  */
 record Comparison(String operation, List<Options> benchmarks) {
 
-    private static final Pattern SIDE = Pattern.compile("(Kafka|Ours|Limit|Protobuf|Avro|Typed)$");
+    private static final Pattern SIDE =
+            Pattern.compile("(Kafka|Ours|Limit|Protobuf|Avro|Fory|Sbe|Bare|Rebuilt|Typed|Baseline)$");
 
     /** Parameters whose values are compared. Those of the others are rows of their own. */
     private static final List<String> COMPARED = List.of("versions", "elements");

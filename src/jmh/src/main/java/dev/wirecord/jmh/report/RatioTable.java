@@ -1,10 +1,12 @@
 package dev.wirecord.jmh.report;
 
+import dev.wirecord.jmh.value.Shape;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,12 +30,23 @@ public final class RatioTable {
 
     private static final Set<String> SAME_FOR_ALL = Set.of("profile", "together");
 
+    private static final Set<Side> PEERS =
+            Set.of(Side.PROTOBUF, Side.AVRO, Side.FORY, Side.SBE, Side.BARE, Side.REBUILT);
+
     private enum Side {
         KAFKA("Kafka"),
         OURS("Ours"),
         LIMIT("Limit"),
         PROTOBUF("Protobuf"),
         AVRO("Avro"),
+        FORY("Fory"),
+        SBE("Sbe"),
+        /** The codec without the deserializer around it. */
+        BARE("Bare"),
+        /** Ours including the construction of the record, as the baseline for libraries that build their own objects. */
+        REBUILT("Rebuilt"),
+        /** Ours on a smaller input, where both sides report their time per unit of input. */
+        BASELINE("Baseline"),
         /** The generated codec, as the baseline for code that avoids decoding. */
         TYPED("Typed");
 
@@ -46,6 +59,12 @@ public final class RatioTable {
 
     private final Map<String, Map<Side, List<BenchmarkResult>>> rows = new LinkedHashMap<>();
 
+    /** The rows in the geometric mean of fory/ours. Fory does not transcode to UTF-8, so other text is not comparable. */
+    private final Set<String> asciiRows = new HashSet<>();
+
+    /** The JDK of the forks, which differs from this JVM's with {@code -jvm}. */
+    private String jdk = "";
+
     private RatioTable() {}
 
     /** The table of what was measured; results of one benchmark are in the order of their rounds. */
@@ -56,6 +75,7 @@ public final class RatioTable {
     }
 
     private void add(RunResult result) {
+        jdk = result.getParams().getVmVersion();
         String label = label(result.getParams());
         for (Side side : Side.values()) {
             if (label.endsWith(side.suffix)) {
@@ -63,6 +83,10 @@ public final class RatioTable {
                 rows.computeIfAbsent(row, key -> new EnumMap<>(Side.class))
                         .computeIfAbsent(side, key -> new ArrayList<>())
                         .addAll(result.getBenchmarkResults());
+                if (side == Side.FORY
+                        && Shape.valueOf(result.getParams().getParam("shape")).isAscii()) {
+                    asciiRows.add(row);
+                }
             }
         }
     }
@@ -82,16 +106,19 @@ public final class RatioTable {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        text.append("JDK ").append(Runtime.version()).append(", ");
+        text.append("JDK ").append(jdk).append(", ");
         text.append(LocalDate.now(ZoneOffset.UTC)).append(", ns and bytes an operation, medians of all rounds\n\n");
         List<String> besideKafka = new ArrayList<>();
         List<String> besidePeers = new ArrayList<>();
         List<String> besideTyped = new ArrayList<>();
+        List<String> besideBaseline = new ArrayList<>();
         rows.forEach((name, sides) -> {
-            if (sides.containsKey(Side.PROTOBUF) || sides.containsKey(Side.AVRO)) {
+            if (PEERS.stream().anyMatch(sides::containsKey)) {
                 besidePeers.add(peersRow(name, sides));
             } else if (sides.containsKey(Side.TYPED)) {
-                besideTyped.add(typedRow(name, sides));
+                besideTyped.add(baselineRow(name, sides, Side.TYPED));
+            } else if (sides.containsKey(Side.BASELINE)) {
+                besideBaseline.add(baselineRow(name, sides, Side.BASELINE));
             } else {
                 besideKafka.add(row(name, sides));
             }
@@ -101,9 +128,25 @@ public final class RatioTable {
                 "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B | ours/kafka B |",
                 besideKafka);
         appendTable(
-                text, "| operation | ours | protobuf/ours | avro/ours | ours B | protobuf B | avro B |", besidePeers);
+                text,
+                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours/bare | ours B | protobuf B | avro B | fory B | sbe B |",
+                besidePeers);
+        appendForyMean(text);
         appendTable(text, "| operation | typed | ours | ours/typed | typed B | ours B |", besideTyped);
+        appendTable(text, "| operation | baseline | ours | ours/baseline | baseline B | ours B |", besideBaseline);
         return text.toString();
+    }
+
+    private void appendForyMean(StringBuilder text) {
+        asciiRows.stream()
+                .map(rows::get)
+                .mapToDouble(sides -> Math.log(ratio(sides.get(Side.FORY), sides.get(Side.OURS))))
+                .average()
+                .ifPresent(mean -> text.append("Geometric mean of fory/ours over ")
+                        .append(asciiRows.size())
+                        .append(" rows without non-ASCII text: ")
+                        .append(number(Math.exp(mean), 2))
+                        .append("\n\n"));
     }
 
     private static void appendTable(StringBuilder text, String header, List<String> lines) {
@@ -118,28 +161,35 @@ public final class RatioTable {
 
     private static String peersRow(String name, Map<Side, List<BenchmarkResult>> sides) {
         double[] bytes = values(sides, RatioTable::allocated);
+        List<BenchmarkResult> ours = sides.get(Side.OURS);
+        List<BenchmarkResult> rebuilt = sides.getOrDefault(Side.REBUILT, ours);
         String cells = String.join(
                 " | ",
                 name,
                 number(values(sides, RatioTable::fastest)[Side.OURS.ordinal()], 1),
-                number(ratio(sides.get(Side.PROTOBUF), sides.get(Side.OURS)), 2),
-                number(ratio(sides.get(Side.AVRO), sides.get(Side.OURS)), 2),
+                number(ratio(sides.get(Side.PROTOBUF), rebuilt), 2),
+                number(ratio(sides.get(Side.AVRO), rebuilt), 2),
+                number(ratio(sides.get(Side.FORY), ours), 2),
+                number(ratio(sides.get(Side.SBE), ours), 2),
+                number(ratio(ours, sides.get(Side.BARE)), 2),
                 number(bytes[Side.OURS.ordinal()], 0),
                 number(bytes[Side.PROTOBUF.ordinal()], 0),
-                number(bytes[Side.AVRO.ordinal()], 0));
+                number(bytes[Side.AVRO.ordinal()], 0),
+                number(bytes[Side.FORY.ordinal()], 0),
+                number(bytes[Side.SBE.ordinal()], 0));
         return "| " + cells + " |";
     }
 
-    private static String typedRow(String name, Map<Side, List<BenchmarkResult>> sides) {
+    private static String baselineRow(String name, Map<Side, List<BenchmarkResult>> sides, Side baseline) {
         double[] time = values(sides, RatioTable::fastest);
         double[] bytes = values(sides, RatioTable::allocated);
         String cells = String.join(
                 " | ",
                 name,
-                number(time[Side.TYPED.ordinal()], 1),
+                number(time[baseline.ordinal()], 1),
                 number(time[Side.OURS.ordinal()], 1),
-                number(ratio(sides.get(Side.OURS), sides.get(Side.TYPED)), 2),
-                number(bytes[Side.TYPED.ordinal()], 0),
+                number(ratio(sides.get(Side.OURS), sides.get(baseline)), 2),
+                number(bytes[baseline.ordinal()], 0),
                 number(bytes[Side.OURS.ordinal()], 0));
         return "| " + cells + " |";
     }

@@ -1,2 +1,2 @@
-/** Topic values in Wirecord, Protobuf and Avro. */
+/** Topic values in Wirecord, Protobuf, Avro, Apache Fory and SBE. */
 package dev.wirecord.jmh.value;

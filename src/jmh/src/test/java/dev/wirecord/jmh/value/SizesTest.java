@@ -13,13 +13,14 @@ class SizesTest {
     @ParameterizedTest
     @EnumSource
     void theManualHasTheMeasuredSizes(Shape shape) throws IOException {
-        Shape.Formats formats = shape.formats();
         String cells = String.format(
                 Locale.ROOT,
-                "| %,d | %,d | %,d |",
-                formats.ours().meanSize(),
-                formats.protobuf().meanSize(),
-                formats.avro().meanSize());
+                "| %,d | %,d | %,d | %,d | %,d |",
+                WirecordFormats.SERDE.of(shape).meanSize(),
+                ProtobufFormats.of(shape).meanSize(),
+                AvroFormats.of(shape).meanSize(),
+                ForyFormats.of(shape).meanSize(),
+                SbeFormats.of(shape).meanSize());
 
         assertTrue(Page.read("speed.md").text().contains(cells), shape + " " + cells);
     }
