@@ -41,8 +41,10 @@ final class Suppressions {
         }
         boolean converts =
                 named.stream().flatMap(struct -> struct.fields().stream()).anyMatch(FieldModel::isConverted);
-        if (converts && records.stream().anyMatch(Nullness::isMarked)) {
+        boolean splits = named.stream().anyMatch(StructModel::isWide);
+        if ((converts || splits) && records.stream().anyMatch(Nullness::isMarked)) {
             // Whether a wire value is null depends on the version, which nullness checkers cannot follow.
+            // Nor can they follow the variables of a split method, which are fields.
             warnings.addAll(List.of("NullAway", "nullness"));
         }
         if (!warnings.isEmpty()) {

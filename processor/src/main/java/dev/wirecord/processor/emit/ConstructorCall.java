@@ -3,7 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.StructModel;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ final class ConstructorCall {
             return call(struct, struct.components().stream().map(arguments::get));
         }
         // C2 cannot compile the call, so conversions and defaults are evaluated in other parts.
-        List<String> variables = new ArrayList<>();
+        Map<String, TypeName> variables = new LinkedHashMap<>();
         body.forEach(struct.components(), component -> {
             CodeBlock argument = arguments.get(component);
             String variable = locals.of(component);
@@ -38,13 +38,16 @@ final class ConstructorCall {
                 variable = locals.argumentOf(component);
                 body.statement("$L =$W$L", body.variable(type(struct, component), variable), argument);
             }
-            variables.add(variable);
+            variables.put(variable, type(struct, component));
         });
         return body.part(struct.className(), () -> {
             // The copies make this part larger than FreqInlineSize. C2 would otherwise inline it, and then reject
             // each of its callers too.
-            variables.forEach(variable -> body.statement("var $1N = this.$1N", variable));
-            body.statement("return $L", call(struct, variables.stream().map(variable -> CodeBlock.of("$N", variable))));
+            variables.forEach(
+                    (variable, type) -> body.statement("$1T $2N = this.$2N", type.withoutAnnotations(), variable));
+            body.statement(
+                    "return $L",
+                    call(struct, variables.keySet().stream().map(variable -> CodeBlock.of("$N", variable))));
         });
     }
 

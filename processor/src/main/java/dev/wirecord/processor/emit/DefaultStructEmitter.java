@@ -9,7 +9,6 @@ import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
 import java.util.List;
-import javax.lang.model.element.Modifier;
 
 /** Emits what struct fields whose default is a struct need: the default itself, and the question whether a value is it. */
 final class DefaultStructEmitter {
@@ -51,12 +50,23 @@ final class DefaultStructEmitter {
             conditions.add(CodeBlock.of(
                     "$T.EMPTY.equals($N.$N())", RuntimeNames.TAGGED_FIELDS, parameter, struct.taggedFields()));
         }
-        return MethodSpec.methodBuilder(MethodNames.isDefault(struct))
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
-                .returns(TypeName.BOOLEAN)
-                .addParameter(NullableTypes.likeOneOf(valuesOf(struct), struct.className()), parameter)
-                .addStatement("return $L", CodeBlock.join(conditions, "\n&& "))
-                .build();
+        MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of(), struct, SplitMethod.Result.NONE);
+        returnAll(body.isSplit() ? parts(conditions, body) : conditions, body);
+        TypeName type = NullableTypes.likeOneOf(valuesOf(struct), struct.className());
+        return body.toMethod(MethodNames.isDefault(struct), TypeName.BOOLEAN, type, parameter);
+    }
+
+    /** Moves the conditions into parts. One expression with all of them can overflow the stack of javac. */
+    private static List<CodeBlock> parts(List<CodeBlock> conditions, MethodBody body) {
+        List<CodeBlock> calls = new ArrayList<>();
+        for (List<CodeBlock> group : SplitMethod.partition(conditions)) {
+            calls.add(body.part(TypeName.BOOLEAN, () -> returnAll(group, body)));
+        }
+        return calls;
+    }
+
+    private static void returnAll(List<CodeBlock> conditions, MethodBody body) {
+        body.statement("return $L", CodeBlock.join(conditions, "\n&& "));
     }
 
     /** The fields that hold one of the struct. */

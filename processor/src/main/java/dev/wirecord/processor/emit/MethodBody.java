@@ -46,7 +46,7 @@ final class MethodBody {
     MethodBody(VersionTakers takers, List<Integer> versions, StructModel struct, SplitMethod.Result result) {
         this.takers = takers;
         this.versions = versions;
-        this.split = SplitMethod.isWide(struct) ? new SplitMethod(result) : null;
+        this.split = struct.isWide() ? new SplitMethod(result) : null;
     }
 
     boolean isSplit() {

@@ -1,12 +1,10 @@
 package dev.wirecord.processor.emit;
 
-import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,9 +24,6 @@ final class SplitMethod {
         CANDIDATE
     }
 
-    // C2 rejects a method that makes a call with about 55 arguments, such as that of a record's constructor.
-    private static final int MAX_UNSPLIT_COMPONENTS = 50;
-
     // Keeps a part far below the 8,000 bytes above which HotSpot only interprets, and within C1's virtual registers.
     private static final int PART_SIZE = 25;
 
@@ -38,10 +33,6 @@ final class SplitMethod {
 
     SplitMethod(Result result) {
         this.result = result;
-    }
-
-    static boolean isWide(StructModel struct) {
-        return struct.components().size() > MAX_UNSPLIT_COMPONENTS;
     }
 
     /** Divides {@code items} into consecutive groups, one for each part. */
@@ -86,17 +77,7 @@ final class SplitMethod {
     /** Returns an expression that runs {@code code} in an instance of the anonymous class. */
     CodeBlock run(TypeName returns, CodeBlock code) {
         String[] variables = result == Result.POSITION ? new String[] {"at"} : new String[0];
-        TypeSpec.Builder type = TypeSpec.anonymousClassBuilder("");
-        // Nullness checkers expect a constructor to initialize the fields.
-        AnnotationSpec uninitialized = AnnotationSpec.builder(SuppressWarnings.class)
-                .addMember("value", "$S", "NullAway")
-                .build();
-        for (FieldSpec field : fields) {
-            type.addField(
-                    field.type().isPrimitive()
-                            ? field
-                            : field.toBuilder().addAnnotation(uninitialized).build());
-        }
+        TypeSpec.Builder type = TypeSpec.anonymousClassBuilder("").addFields(fields);
         type.addMethod(method("run", returns, code, variables)).addMethods(parts);
         return CodeBlock.of("$L.run($L)", type.build(), String.join(", ", variables));
     }

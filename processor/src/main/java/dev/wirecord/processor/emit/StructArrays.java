@@ -35,9 +35,7 @@ final class StructArrays {
      * struct is too large for that.
      */
     boolean areAllOf(StructModel struct) {
-        return existOf(struct)
-                && !SplitMethod.isWide(struct)
-                && fields(struct).stream().allMatch(FieldModel::isArray);
+        return existOf(struct) && !struct.isWide() && fields(struct).stream().allMatch(FieldModel::isArray);
     }
 
     /** Returns the forms that arrays of the struct have. */

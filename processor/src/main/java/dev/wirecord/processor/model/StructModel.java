@@ -29,6 +29,9 @@ public record StructModel(
         boolean overloaded,
         boolean synthetic) {
 
+    // C2 rejects a method that makes a call with about 55 arguments, such as that of a record's constructor.
+    private static final int MAX_UNSPLIT_COMPONENTS = 50;
+
     public StructModel {
         fields = List.copyOf(fields);
         retired = List.copyOf(retired);
@@ -54,6 +57,11 @@ public record StructModel(
     /** Returns the fields of the schema, in its order: the retired ones are last. */
     public List<FieldModel> schemaFields() {
         return Stream.concat(fields.stream(), retired.stream()).toList();
+    }
+
+    /** Returns whether the record has so many components that its codec methods are split into parts. */
+    public boolean isWide() {
+        return components.size() > MAX_UNSPLIT_COMPONENTS;
     }
 
     /** Whether the record keeps the tagged fields that it does not know. */
