@@ -113,13 +113,11 @@ class WideRecordsTest {
 
     @Test
     void hotSpotCanCompileAllButTheConstructorCalls(@TempDir Path directory) throws IOException {
-        List<Bytecode> methods = new ArrayList<>();
-        for (JavaFileObject file : compilation.generatedFiles()) {
-            if (file.getName().matches(".*Codec(\\$.*)?\\.class")) {
-                methods.addAll(Bytecode.of(file, directory));
-            }
-        }
-        // It runs once.
+        List<JavaFileObject> classFiles = compilation.generatedFiles().stream()
+                .filter(file -> file.getName().matches(".*Codec(\\$.*)?\\.class"))
+                .toList();
+        List<Bytecode> methods = new ArrayList<>(Bytecode.of(classFiles, directory));
+        // The schema is created only once, so that method may stay interpreted.
         methods.removeIf(method -> method.method().contains(" createSchema("));
         assertEquals(
                 List.of(),
