@@ -54,8 +54,9 @@ public final class ArrayReader {
             return null;
         }
         short[] values = new short[in.requireElements(length, 2)];
+        int at = in.take(length * Short.BYTES);
         for (int i = 0; i < length; i++) {
-            values[i] = in.readInt16();
+            values[i] = in.getInt16(at + i * Short.BYTES);
         }
         return values;
     }
@@ -147,8 +148,9 @@ public final class ArrayReader {
             return null;
         }
         long[] values = new long[in.requireElements(length, 8)];
+        int at = in.take(length * Long.BYTES);
         for (int i = 0; i < length; i++) {
-            values[i] = in.readInt64();
+            values[i] = in.getInt64(at + i * Long.BYTES);
         }
         return values;
     }
@@ -164,8 +166,9 @@ public final class ArrayReader {
             return null;
         }
         double[] values = new double[in.requireElements(length, 8)];
+        int at = in.take(length * Double.BYTES);
         for (int i = 0; i < length; i++) {
-            values[i] = in.readFloat64();
+            values[i] = in.getFloat64(at + i * Double.BYTES);
         }
         return values;
     }

@@ -85,11 +85,15 @@ public final class ArrayWriter {
     /** Puts int16s. */
     public static int putInt16Array(Output out, int start, short[] values) {
         int length = length(values);
-        int at = start;
-        for (int i = 0; i < length; i++) {
-            at = out.putInt16(at, values[i]);
+        if (length <= 0) {
+            return start;
         }
-        return at;
+        out.requireRoom(start, length, Short.BYTES);
+        byte[] bytes = out.buffer;
+        for (int i = 0; i < length; i++) {
+            BigEndian.putShort(bytes, start + i * Short.BYTES, values[i]);
+        }
+        return start + length * Short.BYTES;
     }
 
     /** Puts int16s. */
@@ -183,11 +187,15 @@ public final class ArrayWriter {
     /** Puts int64s. */
     public static int putInt64Array(Output out, int start, long[] values) {
         int length = length(values);
-        int at = start;
-        for (int i = 0; i < length; i++) {
-            at = out.putInt64(at, values[i]);
+        if (length <= 0) {
+            return start;
         }
-        return at;
+        out.requireRoom(start, length, Long.BYTES);
+        byte[] bytes = out.buffer;
+        for (int i = 0; i < length; i++) {
+            BigEndian.putLong(bytes, start + i * Long.BYTES, values[i]);
+        }
+        return start + length * Long.BYTES;
     }
 
     /** Puts int64s. */
@@ -203,11 +211,15 @@ public final class ArrayWriter {
     /** Puts float64s. */
     public static int putFloat64Array(Output out, int start, double[] values) {
         int length = length(values);
-        int at = start;
-        for (int i = 0; i < length; i++) {
-            at = out.putFloat64(at, values[i]);
+        if (length <= 0) {
+            return start;
         }
-        return at;
+        out.requireRoom(start, length, Double.BYTES);
+        byte[] bytes = out.buffer;
+        for (int i = 0; i < length; i++) {
+            BigEndian.putLong(bytes, start + i * Double.BYTES, Double.doubleToRawLongBits(values[i]));
+        }
+        return start + length * Double.BYTES;
     }
 
     /** Puts float64s. */
