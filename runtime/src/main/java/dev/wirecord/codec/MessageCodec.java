@@ -8,6 +8,7 @@ import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
+import dev.wirecord.pool.PooledWriter;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.StructSchema;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class MessageCodec<T> {
 
-    private static final int MAX_EXPECTED_ROOM = 1 << 14;
-
     private final Class<T> recordType;
     private final String name;
     private final MessageType type;
@@ -45,9 +44,7 @@ public abstract class MessageCodec<T> {
     private final @Nullable Versions stableVersions;
     private MessageSchema schema;
 
-    // The size of the largest message that did not fit into its buffer, up to a limit. Later writes make that much room
-    // at once. It is only an estimate, so threads share it without a lock.
-    private int expectedRoom;
+    private final SizeEstimate estimate = new SizeEstimate();
 
     /**
      * Creates a codec that does not support {@linkplain #lowestVersionIn version ranges}.
@@ -215,7 +212,22 @@ public abstract class MessageCodec<T> {
      */
     public final byte[] encodeWithVersion(T value, int version) {
         requireVersion(version);
-        return PooledWriter.encode(this, value, version, /* withVersion= */ true);
+        return encode(value, version, /* withVersion= */ true);
+    }
+
+    /** Encodes a message whose version has been checked. */
+    final byte[] encode(T message, int version, boolean withVersion) {
+        PooledWriter pooled = PooledWriter.acquire();
+        try {
+            ByteWriter out = pooled.writer();
+            if (withVersion) {
+                out.writeInt16((short) version);
+            }
+            writeBody(out, message, version);
+            return out.toByteArray();
+        } finally {
+            pooled.release();
+        }
     }
 
     /**
@@ -254,6 +266,16 @@ public abstract class MessageCodec<T> {
      */
     public final T decodeWithVersion(ByteBuffer bytes) {
         return VersionPrefix.decode(this, bytes);
+    }
+
+    /**
+     * Decodes a part of an array as {@link #decodeWithVersion(byte[])} does, but the result shares no memory with the
+     * array. Only the components that would be views of it are copied.
+     *
+     * @throws IndexOutOfBoundsException if the part is not within the array
+     */
+    public final T decodeDetached(byte[] bytes, int offset, int length) {
+        return VersionPrefix.decodeDetached(this, bytes, offset, length);
     }
 
     /**
@@ -305,22 +327,29 @@ public abstract class MessageCodec<T> {
 
     /** Writes a body at index {@code start}, again with more room until it fits. */
     final void put(ByteWriter out, int start, T message, int version) {
-        if (!isWritten(out, message, version)) {
-            writeOnceMore(out, start, message, version);
+        int capacity = out.capacity();
+        int at = out.begin(estimate.room());
+        if (!isWritten(out, at, message, version)) {
+            writeOnceMore(out, start, at, message, version);
+        } else if (out.capacity() != capacity) {
+            estimate.enlargedFor(out.begin(0) - at);
         }
     }
 
-    private void writeOnceMore(ByteWriter out, int start, T message, int version) {
-        int at = out.begin(0);
-        do {
-            out.truncate(start);
-        } while (!isWritten(out, message, version));
-        expectedRoom = Math.max(expectedRoom, Math.min(MAX_EXPECTED_ROOM, out.begin(0) - at));
+    private void writeOnceMore(ByteWriter out, int start, int at, T message, int version) {
+        estimate.beginRestart();
+        try {
+            do {
+                out.truncate(start);
+            } while (!isWritten(out, out.begin(estimate.room()), message, version));
+        } finally {
+            estimate.endRestart(out.begin(0) - at);
+        }
     }
 
-    private boolean isWritten(ByteWriter out, T message, int version) {
+    private boolean isWritten(ByteWriter out, int at, T message, int version) {
         try {
-            out.end(writeMessage(out, out.begin(expectedRoom), message, version));
+            out.end(writeMessage(out, at, message, version));
             return true;
         } catch (RuntimeException e) {
             if (out.makeRoom(e)) {
@@ -338,9 +367,14 @@ public abstract class MessageCodec<T> {
      * @throws dev.wirecord.error.InvalidValueException as {@link #write} does
      */
     public final int size(T message, int version) {
-        ByteWriter scratch = new ByteWriter();
-        write(scratch, message, version);
-        return scratch.position();
+        PooledWriter pooled = PooledWriter.acquire();
+        try {
+            ByteWriter out = pooled.writer();
+            write(out, message, version);
+            return out.position();
+        } finally {
+            pooled.release();
+        }
     }
 
     private void requireVersion(int version) {

@@ -26,6 +26,10 @@ final class VersionPrefix {
         return value;
     }
 
+    static <T> T decodeDetached(MessageCodec<T> codec, byte[] bytes, int offset, int length) {
+        return read(codec, Input.detached(bytes, offset, length, NO_COUNT_LIMITS));
+    }
+
     private static <T> T read(MessageCodec<T> codec, Input in) {
         if (in.remaining() < Short.BYTES) {
             throw in.malformed("expected the int16 version prefix of " + codec.name());

@@ -48,7 +48,7 @@ public final class VersionedCodec<T> {
      * @throws InvalidValueException when no version can carry them
      */
     public byte[] encode(T message) {
-        return PooledWriter.encode(codec, message, version, /* withVersion= */ false);
+        return codec.encode(message, version, /* withVersion= */ false);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.wirecord.frame;
 
-import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
@@ -10,10 +9,14 @@ import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.pool.PooledWriter;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Objects;
 
 /**
@@ -90,9 +93,14 @@ public final class Frames {
      * @throws IllegalArgumentException when the message is not that API's request
      */
     public byte[] encodeRequest(RequestHeader header, Object message) {
-        ByteWriter out = new ByteWriter();
-        writeRequest(out, header, message);
-        return out.toByteArray();
+        PooledWriter pooled = PooledWriter.acquire();
+        try {
+            ByteWriter out = pooled.writer();
+            writeRequest(out, header, message);
+            return out.toByteArray();
+        } finally {
+            pooled.release();
+        }
     }
 
     /**
@@ -135,9 +143,14 @@ public final class Frames {
      * @throws IllegalArgumentException when the message is not that API's response
      */
     public byte[] encodeResponse(int apiKey, int apiVersion, ResponseHeader header, Object message) {
-        ByteWriter out = new ByteWriter();
-        writeResponse(out, apiKey, apiVersion, header, message);
-        return out.toByteArray();
+        PooledWriter pooled = PooledWriter.acquire();
+        try {
+            ByteWriter out = pooled.writer();
+            writeResponse(out, apiKey, apiVersion, header, message);
+            return out.toByteArray();
+        } finally {
+            pooled.release();
+        }
     }
 
     /**
@@ -207,11 +220,22 @@ public final class Frames {
      */
     public RequestFrame<?> decodeRequest(ByteBuffer bytes) {
         ByteReader in = open(firstFrame(bytes));
-        RequestHeader header = readRequestHeader(in);
-        MessageCodec<?> codec = registry.request(header.requestApiKey());
+        MessageCodec<?> codec = requestCodec(in);
+        RequestHeader header = readRequestHeader(in, codec.flexible());
         Object body = readBody(in, codec, header.requestApiVersion());
         moveBehindFrame(bytes, in);
         return new RequestFrame<>(header, body);
+    }
+
+    private MessageCodec<?> requestCodec(ByteReader in) {
+        int apiKey = peekKeyAndVersion(in) >> Short.SIZE;
+        try {
+            return registry.request(apiKey);
+        } catch (UnsupportedVersionException retired) {
+            // A malformed header is reported first, as for any other API.
+            readRequestHeader(in);
+            throw retired;
+        }
     }
 
     /**
@@ -230,15 +254,28 @@ public final class Frames {
             return header;
         }
         // Tagged fields must not be views without the opt-in, so read them again from a copy of the header.
-        return readRequestHeader(open(frame.limit(frame.position() + in.offset())));
+        return readRequestHeader(open(frame.slice(frame.position(), in.offset())));
     }
 
     private RequestHeader readRequestHeader(ByteReader in) {
-        ByteReader ahead = in.copy();
-        int apiKey = ahead.readInt16();
-        int apiVersion = ahead.readInt16();
-        CodecEntry request = registry.entry(MessageType.REQUEST, apiKey);
-        return RequestHeader.CODEC.read(in, HeaderVersions.request(apiKey, apiVersion, request.flexible()));
+        int apiKey = peekKeyAndVersion(in) >> Short.SIZE;
+        return readRequestHeader(in, registry.entry(MessageType.REQUEST, apiKey).flexible());
+    }
+
+    private static RequestHeader readRequestHeader(ByteReader in, Versions flexible) {
+        int both = peekKeyAndVersion(in);
+        return RequestHeader.CODEC.read(in, HeaderVersions.request(both >> Short.SIZE, (short) both, flexible));
+    }
+
+    /** Returns the API key in the high half and the version in the low one, without moving the reader. */
+    private static int peekKeyAndVersion(ByteReader in) {
+        if (in.remaining() < Integer.BYTES) {
+            // Throws, at the offset of the one that is missing.
+            in.readInt16();
+            in.readInt16();
+        }
+        Input input = in.input();
+        return input.getInt32(input.take(0));
     }
 
     /**
@@ -336,20 +373,19 @@ public final class Frames {
         return in.skip(SIZE_PREFIX);
     }
 
-    /** Returns a duplicate of the buffer that ends with its first frame. */
+    /** Returns the buffer itself if it holds exactly one frame, and otherwise a slice with its first frame. */
     private ByteBuffer firstFrame(ByteBuffer bytes) {
         int present = bytes.remaining() - SIZE_PREFIX;
         if (present < 0) {
             throw new MalformedMessageException("expected the int32 size of a frame", 0, bytes.remaining());
         }
-        // A duplicate is big-endian, whatever the caller's byte order is.
-        ByteBuffer frame = bytes.duplicate();
-        int size = frame.getInt(frame.position());
+        int prefix = bytes.getInt(bytes.position());
+        int size = bytes.order() == ByteOrder.BIG_ENDIAN ? prefix : Integer.reverseBytes(prefix);
         FrameBytes.requireSize(size, limits, SIZE_PREFIX, present);
         if (size > present) {
             throw new MalformedMessageException(
                     "frame size " + size + " exceeds the remaining bytes", SIZE_PREFIX, present);
         }
-        return frame.limit(frame.position() + SIZE_PREFIX + size);
+        return size == present ? bytes : bytes.slice(bytes.position(), SIZE_PREFIX + size);
     }
 }

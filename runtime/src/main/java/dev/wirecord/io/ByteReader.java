@@ -148,7 +148,10 @@ public final class ByteReader {
         if (length < 0) {
             throw malformed("length to skip must not be negative, but was " + length);
         }
-        require(length, length + " bytes").take(length);
+        if (in.remaining() < length) {
+            throw malformed("expected " + length + " bytes");
+        }
+        in.take(length);
         return this;
     }
 

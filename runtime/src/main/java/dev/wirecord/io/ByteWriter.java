@@ -66,6 +66,11 @@ public final class ByteWriter extends Output {
         return payloads == null ? position : position + payloads.bytes();
     }
 
+    /** Returns the size of the buffer in bytes, which grows as needed and never shrinks. */
+    public int capacity() {
+        return buffer.length;
+    }
+
     /**
      * Drops what was written from {@code newPosition} on.
      *

@@ -25,20 +25,23 @@ public final class Input extends NumberInput {
     /** The int32s that were read last, which {@link ArrayReader} gives again where the next are the same. */
     Int32List lastInt32List = Int32List.of();
 
-    /** The bytes of {@link #source} from {@link #start} on, or null. Its slices need no {@code ByteBuffer} of their own. */
-    private final Records sourceRecords;
+    /** The bytes of {@link #source} from {@link #start} on, once needed. Its slices share one {@code ByteBuffer}. */
+    private Records sourceRecords;
+
+    /** Whether bytes and records are copied instead of being views of the array. */
+    private boolean detaches;
 
     private int messageVersion;
 
     Input(byte[] buffer, int start, int limit, boolean strict, ReadLimits limits) {
         super(buffer, start, limit, strict);
-        this.sourceRecords = null;
+
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
-    private Input(ByteBuffer source, Records sourceRecords, int start, int limit, boolean strict, ReadLimits limits) {
+    private Input(ByteBuffer source, int start, int limit, boolean strict, ReadLimits limits) {
         super(source, start, limit, strict);
-        this.sourceRecords = sourceRecords;
+
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
@@ -61,6 +64,18 @@ public final class Input extends NumberInput {
         return of(copy, profile, limits);
     }
 
+    /**
+     * Reads a part of an array strictly and in place, but copies the bytes and records that it returns.
+     *
+     * @throws IndexOutOfBoundsException if the part is not within the array
+     */
+    public static Input detached(byte[] bytes, int offset, int length, ReadLimits limits) {
+        Objects.checkFromIndexSize(offset, length, bytes.length);
+        Input in = new Input(bytes, offset, offset + length, /* strict= */ true, limits);
+        in.detaches = true;
+        return in;
+    }
+
     /** Reads the remaining bytes of any buffer in place. */
     static Input viewOf(ByteBuffer bytes, ReadProfile profile, ReadLimits limits) {
         if (bytes.hasArray()) {
@@ -68,7 +83,7 @@ public final class Input extends NumberInput {
         }
         // The new buffer is big-endian, and independent of the caller's position and limit.
         ByteBuffer source = bytes.asReadOnlyBuffer();
-        return new Input(source, Records.viewOf(source), source.position(), source.limit(), isStrict(profile), limits);
+        return new Input(source, source.position(), source.limit(), isStrict(profile), limits);
     }
 
     private static boolean isStrict(ReadProfile profile) {
@@ -104,8 +119,9 @@ public final class Input extends NumberInput {
     Input between(int from, int to) {
         Input part = buffer != null
                 ? new Input(buffer, start, to, strict, limits)
-                : new Input(source, sourceRecords, start, to, strict, limits);
+                : new Input(source, start, to, strict, limits);
         part.position = from;
+        part.detaches = detaches;
         return part;
     }
 
@@ -210,6 +226,9 @@ public final class Input extends NumberInput {
         if (length < 0) {
             return null;
         }
+        if (detaches) {
+            return ByteBuffer.wrap(readByteArray(length)).asReadOnlyBuffer();
+        }
         return buffer != null
                 ? ByteBuffer.wrap(buffer, take(length), length).slice().asReadOnlyBuffer()
                 : source.slice(take(length), length);
@@ -235,9 +254,13 @@ public final class Input extends NumberInput {
         if (length < 0) {
             return null;
         }
-        return buffer != null
-                ? Records.of(buffer, take(length), length)
-                : sourceRecords.slice(take(length) - start, length);
+        if (buffer != null) {
+            return detaches ? Records.of(readByteArray(length)) : Records.of(buffer, take(length), length);
+        }
+        if (sourceRecords == null) {
+            sourceRecords = Records.viewOf(source);
+        }
+        return sourceRecords.slice(take(length) - start, length);
     }
 
     /** Reads the int32 number of an array's elements; null is refused. */

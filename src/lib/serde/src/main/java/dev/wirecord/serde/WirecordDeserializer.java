@@ -3,6 +3,7 @@ package dev.wirecord.serde;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnknownApiException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,8 +14,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes every version of a record with {@link MessageCodec#decodeWithVersion(byte[])}. Null stays null, and any
- * failure is a {@link SerializationException}. The input is copied, so a result never shares memory with it. Thread-safe.
+ * Deserializes every version of a record with {@link MessageCodec#decodeDetached}. Null stays null, and any
+ * failure is a {@link SerializationException}. A result never shares memory with the input. Thread-safe.
  *
  * @param <T> the record
  */
@@ -67,7 +68,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T> {
 
     @Override
     public @Nullable T deserialize(@Nullable String topic, @Nullable Headers headers, byte @Nullable [] data) {
-        return data == null ? null : decode(topic, headers, data.clone());
+        return data == null ? null : decode(topic, headers, data, 0, data.length);
     }
 
     @Override
@@ -76,16 +77,20 @@ public final class WirecordDeserializer<T> implements Deserializer<T> {
             return null;
         }
         // The position must not move: the consumer passes the same buffer to RecordDeserializationException.
+        if (data.hasArray()) {
+            return decode(topic, headers, data.array(), data.arrayOffset() + data.position(), data.remaining());
+        }
         byte[] copy = new byte[data.remaining()];
         data.get(data.position(), copy);
-        return decode(topic, headers, copy);
+        return decode(topic, headers, copy, 0, copy.length);
     }
 
-    private T decode(@Nullable String topic, @Nullable Headers headers, byte[] data) {
+    private T decode(@Nullable String topic, @Nullable Headers headers, byte[] array, int offset, int length) {
         MessageCodec<T> current = codec;
         try {
-            return SerdeConfigs.requireConfigured(current).decodeWithVersion(data);
+            return SerdeConfigs.requireConfigured(current).decodeDetached(array, offset, length);
         } catch (RuntimeException e) {
+            byte[] data = Arrays.copyOfRange(array, offset, offset + length);
             throw Failures.deserializing(
                     topic, e, current == null ? Optional.empty() : ForeignFormats.detect(current, headers, data));
         }
