@@ -17,7 +17,15 @@ import java.util.stream.Collectors;
  */
 public final class CodecRegistry {
 
+    private static final int CACHED_KEYS = 128;
+
     private final CodecFinder finder;
+
+    // The codecs of Kafka's own key range, one load away, because every frame needs one. Filled without
+    // synchronization,
+    // since codecs are immutable singletons.
+    private final MessageCodec<?>[] requests = new MessageCodec<?>[CACHED_KEYS];
+    private final MessageCodec<?>[] responses = new MessageCodec<?>[CACHED_KEYS];
 
     // Created when a name is first looked up, which most programs never do.
     private volatile Map<String, List<CodecSlot>> byName;
@@ -129,7 +137,7 @@ public final class CodecRegistry {
      * @throws UnknownApiException when the registry has no request with that key
      */
     public MessageCodec<?> request(int apiKey) {
-        return codec(MessageType.REQUEST, apiKey);
+        return cached(requests, MessageType.REQUEST, apiKey);
     }
 
     /**
@@ -138,7 +146,19 @@ public final class CodecRegistry {
      * @throws UnknownApiException when the registry has no response with that key
      */
     public MessageCodec<?> response(int apiKey) {
-        return codec(MessageType.RESPONSE, apiKey);
+        return cached(responses, MessageType.RESPONSE, apiKey);
+    }
+
+    private MessageCodec<?> cached(MessageCodec<?>[] cache, MessageType type, int apiKey) {
+        if (apiKey < 0 || apiKey >= cache.length) {
+            return codec(type, apiKey);
+        }
+        MessageCodec<?> codec = cache[apiKey];
+        if (codec == null) {
+            codec = codec(type, apiKey);
+            cache[apiKey] = codec;
+        }
+        return codec;
     }
 
     private MessageCodec<?> codec(MessageType type, int apiKey) {

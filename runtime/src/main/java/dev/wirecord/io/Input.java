@@ -20,13 +20,16 @@ import java.util.Objects;
  */
 public final class Input extends NumberInput {
 
+    // Up to this size, copying a buffer is faster than its bounds checks for every field.
+    private static final int MAX_COPIED_VIEW = 512;
+
     private final ReadLimits limits;
 
     /** The int32s that were read last, which {@link ArrayReader} gives again where the next are the same. */
     Int32List lastInt32List = Int32List.of();
 
-    /** The bytes of {@link #source} from {@link #start} on, once needed. Its slices share one {@code ByteBuffer}. */
-    private Records sourceRecords;
+    /** The index in {@link #source} at which the array begins, if that is a copy. */
+    private int sourceStart;
 
     /** Whether bytes and records are copied instead of being views of the array. */
     private boolean detaches;
@@ -39,8 +42,8 @@ public final class Input extends NumberInput {
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
-    private Input(ByteBuffer source, int start, int limit, boolean strict, ReadLimits limits) {
-        super(source, start, limit, strict);
+    private Input(byte[] copy, ByteBuffer source, int start, int limit, boolean strict, ReadLimits limits) {
+        super(copy, source, start, limit, strict);
 
         this.limits = Objects.requireNonNull(limits, "limits");
     }
@@ -59,9 +62,13 @@ public final class Input extends NumberInput {
             int from = bytes.arrayOffset() + bytes.position();
             return new Input(bytes.array(), from, from + bytes.remaining(), isStrict(profile), limits);
         }
+        return of(copyOf(bytes), profile, limits);
+    }
+
+    private static byte[] copyOf(ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(bytes.position(), copy);
-        return of(copy, profile, limits);
+        return copy;
     }
 
     /**
@@ -76,14 +83,19 @@ public final class Input extends NumberInput {
         return in;
     }
 
-    /** Reads the remaining bytes of any buffer in place. */
+    /** Reads the remaining bytes of any buffer, and returns bytes and records as views of it. */
     static Input viewOf(ByteBuffer bytes, ReadProfile profile, ReadLimits limits) {
         if (bytes.hasArray()) {
             return of(bytes, profile, limits);
         }
+        if (bytes.remaining() <= MAX_COPIED_VIEW) {
+            Input in = new Input(copyOf(bytes), bytes, 0, bytes.remaining(), isStrict(profile), limits);
+            in.sourceStart = bytes.position();
+            return in;
+        }
         // The new buffer is big-endian, and independent of the caller's position and limit.
         ByteBuffer source = bytes.asReadOnlyBuffer();
-        return new Input(source, source.position(), source.limit(), isStrict(profile), limits);
+        return new Input(null, source, source.position(), source.limit(), isStrict(profile), limits);
     }
 
     private static boolean isStrict(ReadProfile profile) {
@@ -117,11 +129,11 @@ public final class Input extends NumberInput {
 
     /** An input of the bytes between two indexes of the array; its offsets count from the same byte as here. */
     Input between(int from, int to) {
-        Input part = buffer != null
-                ? new Input(buffer, start, to, strict, limits)
-                : new Input(source, start, to, strict, limits);
+        Input part = new Input(buffer, source, start, to, strict, limits);
         part.position = from;
         part.detaches = detaches;
+        part.sourceStart = sourceStart;
+
         return part;
     }
 
@@ -226,12 +238,12 @@ public final class Input extends NumberInput {
         if (length < 0) {
             return null;
         }
-        if (detaches) {
-            return ByteBuffer.wrap(readByteArray(length)).asReadOnlyBuffer();
+        if (source != null) {
+            return readOnlySource().slice(sourceStart + take(length), length);
         }
-        return buffer != null
-                ? ByteBuffer.wrap(buffer, take(length), length).slice().asReadOnlyBuffer()
-                : source.slice(take(length), length);
+        return detaches
+                ? ByteBuffer.wrap(readByteArray(length)).asReadOnlyBuffer()
+                : ByteBuffer.wrap(buffer, take(length), length).slice().asReadOnlyBuffer();
     }
 
     /** Reads bytes whose length has been read, into an array of their own; null for -1. */
@@ -254,13 +266,15 @@ public final class Input extends NumberInput {
         if (length < 0) {
             return null;
         }
-        if (buffer != null) {
-            return detaches ? Records.of(readByteArray(length)) : Records.of(buffer, take(length), length);
+        if (source != null) {
+            return Records.wrap(readOnlySource(), sourceStart + take(length), length);
         }
-        if (sourceRecords == null) {
-            sourceRecords = Records.viewOf(source);
-        }
-        return sourceRecords.slice(take(length) - start, length);
+        return detaches ? Records.of(readByteArray(length)) : Records.of(buffer, take(length), length);
+    }
+
+    private ByteBuffer readOnlySource() {
+        // The source of a copy is the caller's own buffer, whose limit may move at any time.
+        return buffer == null ? source : source.asReadOnlyBuffer().clear();
     }
 
     /** Reads the int32 number of an array's elements; null is refused. */

@@ -17,7 +17,7 @@ public abstract sealed class NumberInput permits Input {
      */
     final byte[] buffer;
 
-    /** The direct or read-only buffer that is read in place, or null if the bytes are in {@link #buffer}. */
+    /** The direct or read-only buffer, or null. It is read in place unless {@link #buffer} has a copy of it. */
     final ByteBuffer source;
 
     final int start;
@@ -35,8 +35,8 @@ public abstract sealed class NumberInput permits Input {
         this.position = start;
     }
 
-    NumberInput(ByteBuffer source, int start, int limit, boolean strict) {
-        this.buffer = null;
+    NumberInput(byte[] copy, ByteBuffer source, int start, int limit, boolean strict) {
+        this.buffer = copy;
         this.source = source;
         this.start = start;
         this.limit = limit;
@@ -172,7 +172,22 @@ public abstract sealed class NumberInput permits Input {
         return first >= 0 ? first : readLongVarint(first & 0x7f);
     }
 
+    /** Reads the rest of a varint. Two or three bytes, as in the length of record batches, need no loop. */
     private int readLongVarint(int firstBits) {
+        int at = position;
+        int second = getInt8(take(1));
+        if (second > 0) {
+            return firstBits | second << 7;
+        }
+        int third = second < 0 ? getInt8(take(1)) : 0;
+        if (third > 0) {
+            return firstBits | (second & 0x7f) << 7 | third << 14;
+        }
+        position = at;
+        return readAnyVarint(firstBits);
+    }
+
+    private int readAnyVarint(int firstBits) {
         int value = firstBits;
         for (int shift = 7; shift < 35; shift += 7) {
             int next = getInt8(take(1));

@@ -30,23 +30,23 @@ public final class Records implements Iterable<RecordBatch> {
     /** No batches. */
     public static final Records EMPTY = of(new byte[0]);
 
-    /** The array with the bytes; null if they are not in one, or if it is not accessible. */
+    // Marks a foreign buffer whose batches are views of it, rather than of a copy. A flag would make every instance
+    // eight
+    // bytes larger.
+    private static final byte[] IN_PLACE = {};
+
+    /** The array with the bytes; null or {@link #IN_PLACE} if they are in {@link #foreign}. */
     private final byte[] array;
 
     private final int start;
     private final int length;
-    private final Foreign foreign;
+
+    /** The read-only buffer with the bytes, or null if they are in an accessible array. */
+    private final ByteBuffer foreign;
+
     private final DecompressionLimits limits;
 
-    /**
-     * A direct or read-only buffer. The flag is kept here because a field in {@code Records} would make every instance
-     * eight bytes larger.
-     *
-     * @param inPlace whether batches are views of the buffer, rather than of a copy
-     */
-    private record Foreign(ByteBuffer buffer, boolean inPlace) {}
-
-    private Records(byte[] array, int start, int length, Foreign foreign, DecompressionLimits limits) {
+    private Records(byte[] array, int start, int length, ByteBuffer foreign, DecompressionLimits limits) {
         this.array = array;
         this.start = start;
         this.length = length;
@@ -76,8 +76,12 @@ public final class Records implements Iterable<RecordBatch> {
         if (bytes.hasArray()) {
             return of(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
-        Foreign foreign = new Foreign(bytes.asReadOnlyBuffer(), inPlace);
-        return new Records(null, bytes.position(), bytes.remaining(), foreign, DecompressionLimits.DEFAULT);
+        return new Records(
+                inPlace ? IN_PLACE : null,
+                bytes.position(),
+                bytes.remaining(),
+                bytes.asReadOnlyBuffer(),
+                DecompressionLimits.DEFAULT);
     }
 
     /** Returns a view of {@code bytes}. */
@@ -107,6 +111,21 @@ public final class Records implements Iterable<RecordBatch> {
     }
 
     /**
+     * Returns a view of a part of a buffer as {@link #viewOf} does, but keeps the buffer itself instead of a duplicate.
+     * The caller must never change its limit afterwards.
+     *
+     * @throws IllegalArgumentException if the buffer is not read-only
+     * @throws IndexOutOfBoundsException if the part is not below the limit
+     */
+    public static Records wrap(ByteBuffer readOnly, int index, int length) {
+        if (!readOnly.isReadOnly()) {
+            throw new IllegalArgumentException("buffer must be read-only");
+        }
+        Objects.checkFromIndexSize(index, length, readOnly.limit());
+        return new Records(IN_PLACE, index, length, readOnly, DecompressionLimits.DEFAULT);
+    }
+
+    /**
      * Returns a view of a part of these bytes, with the same decompression limits. To select whole batches, use {@link
      * RecordBatch#position} and {@link RecordBatch#sizeInBytes}.
      *
@@ -124,14 +143,14 @@ public final class Records implements Iterable<RecordBatch> {
 
     /** Returns the bytes as a read-only view with its own position. */
     public ByteBuffer buffer() {
-        return array == null
-                ? foreign.buffer().slice(start, length)
+        return foreign != null
+                ? foreign.slice(start, length)
                 : ByteBuffer.wrap(array, start, length).slice().asReadOnlyBuffer();
     }
 
     /** Writes the bytes at index {@code at}, and returns the index after them. */
     public int put(Output out, int at) {
-        return array == null ? out.putPayload(at, buffer()) : out.putPayload(at, array, start, length);
+        return foreign != null ? out.putPayload(at, buffer()) : out.putPayload(at, array, start, length);
     }
 
     /** The size of the batches in bytes, including a partial one. */
@@ -214,14 +233,14 @@ public final class Records implements Iterable<RecordBatch> {
     }
 
     private BatchWalk walk() {
-        if (array != null) {
+        if (foreign == null) {
             return new BatchWalk(array, start, length, limits);
         }
-        if (foreign.inPlace()) {
+        if (array == IN_PLACE) {
             return new BatchWalk(buffer(), limits);
         }
         byte[] copy = new byte[length];
-        foreign.buffer().get(start, copy);
+        foreign.get(start, copy);
         return new BatchWalk(copy, 0, length, limits);
     }
 
