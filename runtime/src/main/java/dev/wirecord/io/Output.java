@@ -256,7 +256,10 @@ public abstract sealed class Output permits ByteWriter {
             setInt16(at, (short) (end - at - 2));
             return end;
         }
-        if (value.length() >= TextEncoder.MIN_CHARS) {
+        if (Utf8Encoder.tryPutAscii(value, buffer, at + 2)) {
+            return setInt16(at, (short) value.length()) + value.length();
+        }
+        if (isLong(value)) {
             return putText(at, value, /* compact= */ false);
         }
         byte[] utf8 = utf8(value);
@@ -279,12 +282,20 @@ public abstract sealed class Output permits ByteWriter {
         if (value.isEmpty()) {
             return putCompactLength(at, 0);
         }
+        if (!expectsNonAscii && Utf8Encoder.tryPutAscii(value, buffer, at + 1)) {
+            return setInt8(at, (byte) (value.length() + 1)) + value.length();
+        }
+        return putOtherCompactString(at, value);
+    }
+
+    /** Puts what is not short ASCII. It is a separate method so that the JIT can inline the common case. */
+    private int putOtherCompactString(int at, String value) {
         if (expectsNonAscii && Utf8Encoder.canPut(value, buffer, at + 1)) {
             int end = putNonAscii(at + 1, value);
             buffer[at] = (byte) (end - at);
             return end;
         }
-        if (value.length() >= TextEncoder.MIN_CHARS) {
+        if (isLong(value)) {
             return putText(at, value, /* compact= */ true);
         }
         byte[] utf8 = utf8(value);
@@ -309,9 +320,12 @@ public abstract sealed class Output permits ByteWriter {
         }
     }
 
+    private boolean isLong(String value) {
+        return value.length() >= (expectsNonAscii ? TextEncoder.MIN_NON_ASCII_CHARS : TextEncoder.MIN_CHARS);
+    }
+
     /** Puts a long string, whose length takes two bytes, or three if it is compact and above 16,382. */
     private int putText(int at, String value, boolean compact) {
-
         if (textEncoder == null) {
             textEncoder = new TextEncoder();
         }
@@ -321,6 +335,7 @@ public abstract sealed class Output permits ByteWriter {
             byte[] utf8 = utf8(value);
             return putRaw(putStringLength(at, utf8.length, compact), utf8, 0, utf8.length);
         }
+        expectsNonAscii = length > value.length();
         if (compact && Varints.sizeOf(length + 1) > 2) {
             putRaw(at + 3, buffer, at + 2, length);
         }

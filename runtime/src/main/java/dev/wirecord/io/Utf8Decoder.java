@@ -1,7 +1,5 @@
 package dev.wirecord.io;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * Decodes strings. Most are ASCII and as long as names are, for which {@link #isAsciiName} and {@link #decodeAscii} are
  * small enough to become a part of their caller. {@link #read} is for all others.
@@ -11,9 +9,6 @@ final class Utf8Decoder {
     private static final int MALFORMED = -1;
 
     private static final long NOT_ASCII = 0x8080808080808080L;
-
-    /** The length from which the JDK's vectorized decoder is faster. */
-    private static final int LONG_TEXT = 128;
 
     private Utf8Decoder() {}
 
@@ -49,10 +44,9 @@ final class Utf8Decoder {
         int index = in.takeString(length);
         byte[] bytes = in.buffer != null ? in.buffer : in.copyOfRange(index, length);
         int offset = in.buffer != null ? index : 0;
-        if (length >= LONG_TEXT) {
-            String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-            // The JDK replaces malformed input with U+FFFD. The loop below tells that from a real U+FFFD.
-            if (text.indexOf(0xfffd) < 0) {
+        if (length >= TextDecoder.MIN_BYTES) {
+            String text = TextDecoder.decode(bytes, offset, length);
+            if (text != null) {
                 return text;
             }
         }
@@ -66,6 +60,22 @@ final class Utf8Decoder {
         int end = offset + length;
         while (at < end) {
             byte lead = bytes[at];
+            long word = lead < (byte) 0xe0 && end - at > Long.BYTES ? BigEndian.getLong(bytes, at) : 0;
+            int run = countOfTwo(word);
+            if (run > 0) {
+                long chars = (word & 0x1f001f001f001f00L) >>> 2 | word & 0x003f003f003f003fL;
+                out[count] = (char) (chars >>> 48);
+                out[count + 1] = (char) (chars >>> 32);
+                out[count + 2] = (char) (chars >>> 16);
+                out[count + 3] = (char) chars;
+                // A space after the run is taken without a branch, which would be mispredicted for every word.
+                byte next = bytes[at + 2 * run];
+                int ascii = ~next >>> 31;
+                out[count + run] = (char) next;
+                count += run + ascii;
+                at += 2 * run + ascii;
+                continue;
+            }
             int point;
             if (lead >= 0) {
                 point = lead;
@@ -101,6 +111,13 @@ final class Utf8Decoder {
             bits = BigEndian.getLong(bytes, at);
         }
         return (bits & NOT_ASCII) == 0;
+    }
+
+    /** Returns how many valid characters of two bytes are at the start of eight bytes. */
+    private static int countOfTwo(long word) {
+        long otherPattern = word & 0xe0c0e0c0e0c0e0c0L ^ 0xc080c080c080c080L;
+        long overlong = ~((word & 0x1e001e001e001e00L) + 0x7f007f007f007f00L) & 0x8000800080008000L;
+        return Long.numberOfLeadingZeros(otherPattern | overlong) >> 4;
     }
 
     private static int ofTwo(byte[] bytes, int at) {

@@ -1,8 +1,7 @@
 package dev.wirecord.io;
 
 /**
- * Encodes short strings that are not ASCII, right where their UTF-8 belongs. The JDK makes an array of three bytes a
- * character of such a string, and then one that fits.
+ * Encodes short strings right where their UTF-8 belongs. The JDK makes an array of an ASCII string, and two of any other.
  */
 final class Utf8Encoder {
 
@@ -12,7 +11,31 @@ final class Utf8Encoder {
     /** The most chars of which a compact length of one byte can always say how many bytes they take. */
     private static final int SHORT = 42;
 
+    /**
+     * The most chars that a loop puts faster than {@code getBytes} and a copy. On JDK 17 that makes messages with short
+     * strings a quarter faster; on JDK 25 the loop takes twice as long.
+     */
+    private static final int SHORT_ASCII = "17".equals(System.getProperty("java.specification.version")) ? 16 : 0;
+
     private Utf8Encoder() {}
+
+    /**
+     * Puts a string if it is short, ASCII and has room at {@code start}, and returns whether it did. Otherwise it may have
+     * overwritten as many bytes as the string has chars.
+     */
+    static boolean tryPutAscii(String value, byte[] bytes, int start) {
+        int length = value.length();
+        if (length > SHORT_ASCII || length > bytes.length - start) {
+            return false;
+        }
+        int bits = 0;
+        for (int i = 0; i < length; i++) {
+            char unit = value.charAt(i);
+            bits |= unit;
+            bytes[start + i] = (byte) unit;
+        }
+        return bits < 0x80;
+    }
 
     /** Whether a string is short, and has room at {@code start} whatever its characters are. */
     static boolean canPut(String value, byte[] bytes, int start) {
@@ -28,17 +51,8 @@ final class Utf8Encoder {
         int length = value.length();
         for (int i = 0; i < length; i++) {
             char unit = value.charAt(i);
-            if (unit < 0x80) {
-                bytes[at++] = (byte) unit;
-            } else if (unit < 0x800) {
-                bytes[at] = (byte) (0xc0 | unit >> 6);
-                bytes[at + 1] = continuation(unit);
-                at += 2;
-            } else if (!Character.isSurrogate(unit)) {
-                bytes[at] = (byte) (0xe0 | unit >> 12);
-                bytes[at + 1] = continuation(unit >> 6);
-                bytes[at + 2] = continuation(unit);
-                at += 3;
+            if (unit < 0x800 || !Character.isSurrogate(unit)) {
+                at = putChar(bytes, at, unit);
             } else if (isPair(value, i)) {
                 putSupplementary(bytes, at, Character.toCodePoint(unit, value.charAt(++i)));
                 at += 4;
@@ -49,13 +63,30 @@ final class Utf8Encoder {
         return at;
     }
 
+    /** Puts a char that is not a surrogate, and returns the index after it. */
+    static int putChar(byte[] bytes, int at, char unit) {
+        if (unit < 0x80) {
+            bytes[at] = (byte) unit;
+            return at + 1;
+        }
+        if (unit < 0x800) {
+            bytes[at] = (byte) (0xc0 | unit >> 6);
+            bytes[at + 1] = continuation(unit);
+            return at + 2;
+        }
+        bytes[at] = (byte) (0xe0 | unit >> 12);
+        bytes[at + 1] = continuation(unit >> 6);
+        bytes[at + 2] = continuation(unit);
+        return at + 3;
+    }
+
     private static boolean isPair(String value, int index) {
         return Character.isHighSurrogate(value.charAt(index))
                 && index + 1 < value.length()
                 && Character.isLowSurrogate(value.charAt(index + 1));
     }
 
-    private static void putSupplementary(byte[] bytes, int at, int codePoint) {
+    static void putSupplementary(byte[] bytes, int at, int codePoint) {
         bytes[at] = (byte) (0xf0 | codePoint >> 18);
         bytes[at + 1] = continuation(codePoint >> 12);
         bytes[at + 2] = continuation(codePoint >> 6);
