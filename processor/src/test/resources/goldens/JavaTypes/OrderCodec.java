@@ -17,6 +17,8 @@ import dev.wirecord.type.TaggedFieldsCollector;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -454,17 +456,14 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static Map<String, Integer> stringMapFromWire(List<QuantitiesEntryStruct> value) {
-        List<String> keys = new ArrayList<>(value.size());
-        List<Integer> values = new ArrayList<>(value.size());
+        Map<String, Integer> map = new LinkedHashMap<>(value.size() + (value.size() + 2) / 3);
         for (int i = 0; i < value.size(); i++) {
-            try {
-                keys.add(value.get(i).key());
-                values.add(value.get(i).value());
-            } catch (RuntimeException e) {
-                throw Conversions.failedAt("[" + i + "].key", e);
+            if (map.put(value.get(i).key(), value.get(i).value()) != null) {
+                throw Conversions.failedAt("[" + i + "].key",
+                        new IllegalArgumentException("duplicate key"));
             }
         }
-        return Conversions.toMap(keys, values);
+        return Collections.unmodifiableMap(map);
     }
 
     private static Order.Payment paymentFromWire(PaymentStruct value) {
