@@ -129,6 +129,14 @@ public abstract class MessageCodec<T> {
     protected abstract int writeMessage(Output out, int at, T message, int version);
 
     /**
+     * Returns the result of {@link #encodeWithVersion} for a checked version if its size is known without writing it, and
+     * otherwise null. If it returns null or throws, {@link #writeMessage} writes the message or rejects it.
+     */
+    protected byte[] encodeFixedSize(T message, int version) {
+        return null;
+    }
+
+    /**
      * Returns {@code version} if it carries the message without loss, and otherwise a higher number such that no version
      * between the two does. For a message that no version can write, it may do either or throw.
      *
@@ -212,7 +220,17 @@ public abstract class MessageCodec<T> {
      */
     public final byte[] encodeWithVersion(T value, int version) {
         requireVersion(version);
-        return encode(value, version, /* withVersion= */ true);
+        byte[] fixedSize = tryFixedSize(value, version);
+        return fixedSize != null ? fixedSize : encode(value, version, /* withVersion= */ true);
+    }
+
+    private byte[] tryFixedSize(T value, int version) {
+        try {
+            return value == null ? null : encodeFixedSize(value, version);
+        } catch (RuntimeException e) {
+            // The general path fails too, and names the field.
+            return null;
+        }
     }
 
     /** Encodes a message whose version has been checked. */

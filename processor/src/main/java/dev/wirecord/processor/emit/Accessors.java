@@ -72,7 +72,8 @@ final class Accessors {
         });
     }
 
-    private CodeBlock toWire(FieldModel field, CodeBlock value) {
+    /** Returns the wire value of a converted field. */
+    CodeBlock toWire(FieldModel field, CodeBlock value) {
         return call(
                 "encode",
                 field,

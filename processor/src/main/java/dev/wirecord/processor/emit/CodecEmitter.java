@@ -61,6 +61,7 @@ public final class CodecEmitter {
                 .addMethod(constructor())
                 .addMethod(read())
                 .addMethod(write())
+                .addMethods(new FixedSizeEmitter(message, spans, accessors).methods())
                 .addMethods(methods)
                 .addMethods(new VersionChoiceEmitter(message, spans, names, accessors).methods())
                 .addMethods(int32Lists.methods())
