@@ -153,10 +153,18 @@ class DirectViewsTest {
     /** Returns whether the body is valid. */
     private static boolean compareBodies(MessageCodec<?> codec, int version, byte[] body, ReadProfile profile) {
         Function<ByteReader, Object> read = in -> List.of(codec.read(in, version), in.offset());
-        return compare(
-                body,
-                buffer -> read.apply(ByteReader.of(buffer, profile, ReadLimits.DEFAULT)),
-                buffer -> read.apply(ByteReader.viewOf(buffer, profile, ReadLimits.DEFAULT)));
+        Function<ByteBuffer, Object> fromCopy =
+                buffer -> read.apply(ByteReader.of(buffer, profile, ReadLimits.DEFAULT));
+        // A view copies a small buffer, so the body is also read as a part of a large one.
+        ByteBuffer large =
+                ByteBuffer.wrap(Arrays.copyOf(body, body.length + 1024)).asReadOnlyBuffer();
+        assertEquals(
+                Outcome.of(fromCopy, ByteBuffer.wrap(body)),
+                Outcome.of(
+                        buffer -> read.apply(ByteReader.viewOf(buffer, profile, ReadLimits.DEFAULT)
+                                .between(0, body.length)),
+                        large));
+        return compare(body, fromCopy, buffer -> read.apply(ByteReader.viewOf(buffer, profile, ReadLimits.DEFAULT)));
     }
 
     private boolean compareFrames(MessageCodec<?> codec, int version, byte[] frame) {

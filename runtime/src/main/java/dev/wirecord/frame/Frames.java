@@ -239,7 +239,7 @@ public final class Frames {
     }
 
     /**
-     * Reads the header of a request without moving the buffer's position. The body is neither read nor copied. The
+     * Reads the header of a request without moving the buffer's position. The body is not read, and a large one is not copied. The
      * registry need not have the request's version, so that a server can answer a version that it does not know
      * (KIP-511).
      *

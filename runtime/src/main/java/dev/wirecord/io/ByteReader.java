@@ -50,7 +50,8 @@ public final class ByteReader {
     /**
      * Reads the remaining bytes of {@code bytes} in place, even if the buffer is direct or read-only. Its position does
      * not move. The reader, and the slices, records and unknown tagged fields that it returns, are views of the buffer:
-     * do not overwrite or release the buffer while they are in use.
+     * do not overwrite or release the buffer while they are in use. Numbers and strings of a buffer of up to 512 bytes
+     * are read from a copy, which is faster.
      *
      * @see dev.wirecord.frame.Frames#withViews
      */

@@ -4,7 +4,9 @@ import static dev.wirecord.Hex.hex;
 import static dev.wirecord.Hex.hexBuffer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.record.Records;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,36 @@ class ByteReaderTest {
         ByteReader over(byte[] bytes, ReadProfile profile, ReadLimits limits) {
             ByteBuffer memory = among(ByteBuffer.allocate(room(bytes)), bytes);
             return ByteReader.viewOf(memory.asReadOnlyBuffer(), profile, limits);
+        }
+    }
+
+    /** A view copies a small buffer, so this reads a part of a large one. */
+    @Nested
+    class InPlaceOverALargeBuffer extends ByteReaderContract {
+        @Override
+        ByteReader over(byte[] bytes, ReadProfile profile, ReadLimits limits) {
+            ByteBuffer memory = among(ByteBuffer.allocateDirect(room(bytes) + 4096), bytes);
+            return ByteReader.viewOf(memory.limit(memory.capacity()), profile, limits)
+                    .between(0, bytes.length);
+        }
+    }
+
+    @Test
+    void viewsOfSmallAndLargeBuffersShareTheirMemoryButNotTheirLimit() {
+        for (int size : new int[] {20, 512, 513, 4096}) {
+            ByteBuffer memory = ByteBuffer.allocateDirect(3 + size).position(3);
+            ByteReader in = ByteReader.viewOf(memory, ReadProfile.STRICT, ReadLimits.DEFAULT)
+                    .skip(2)
+                    .copy();
+            memory.limit(0);
+
+            ByteBuffer bytes = in.readByteBuffer(1);
+            Records records = in.readRecords(1);
+            memory.clear().put(5, (byte) 0x0a).put(6, (byte) 0x0b).limit(0);
+
+            assertEquals(hexBuffer("0a"), bytes);
+            assertEquals(hexBuffer("0b"), records.buffer());
+            assertTrue(bytes.isReadOnly() && records.buffer().isReadOnly());
         }
     }
 

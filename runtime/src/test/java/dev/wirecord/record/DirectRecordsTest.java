@@ -164,4 +164,18 @@ class DirectRecordsTest {
     private static ByteBuffer direct(byte[] bytes) {
         return ByteBuffer.allocateDirect(3 + bytes.length).put(3, bytes).position(3);
     }
+
+    @Test
+    void wrapViewsAPartOfAReadOnlyBuffer() {
+        byte[] bytes = batches(Compression.NONE);
+        ByteBuffer memory = ByteBuffer.allocateDirect(bytes.length + 5).put(2, bytes);
+        ByteBuffer readOnly = memory.asReadOnlyBuffer();
+
+        Records wrapped = Records.wrap(readOnly, 2, bytes.length);
+
+        assertEquals(contents(Records.of(bytes)), contents(wrapped));
+        assertTrue(wrapped.iterator().next().buffer().isDirect());
+        assertThrows(IllegalArgumentException.class, () -> Records.wrap(memory, 2, bytes.length));
+        assertThrows(IndexOutOfBoundsException.class, () -> Records.wrap(readOnly, 6, bytes.length));
+    }
 }
