@@ -21,9 +21,10 @@ public final class Report {
     private static final int ROUNDS = 3;
 
     // Short, so that the sides meet the same of what else is done on the machine.
-    private static final TimeValue TURN = TimeValue.milliseconds(100);
+    private static final TimeValue WARMUP_TURN = TimeValue.milliseconds(60);
+    private static final TimeValue TURN = TimeValue.milliseconds(40);
     private static final int WARMUP_TURNS = 25;
-    private static final int MEASURED_TURNS = 30;
+    private static final int MEASURED_TURNS = 20;
 
     private Report() {}
 
@@ -48,7 +49,7 @@ public final class Report {
                 .parent(arguments)
                 .forks(1)
                 .warmupIterations(arguments.getWarmupIterations().orElse(WARMUP_TURNS))
-                .warmupTime(arguments.getWarmupTime().orElse(TURN))
+                .warmupTime(arguments.getWarmupTime().orElse(WARMUP_TURN))
                 .measurementIterations(arguments.getMeasurementIterations().orElse(MEASURED_TURNS))
                 .measurementTime(arguments.getMeasurementTime().orElse(TURN))
                 // Bytes per operation; what an operation allocates does not depend on the machine.
