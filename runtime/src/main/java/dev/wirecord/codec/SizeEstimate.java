@@ -33,10 +33,10 @@ final class SizeEstimate {
 
     /** Records the end of a restart, and the size of its message: 0 if writing failed. */
     void endRestart(int size) {
-        largest = Math.max(largest, Math.min(MAX_ROOM, size));
-        room = largest;
+        int needed = Math.min(MAX_ROOM, size);
+        largest = Math.max(largest, needed);
+        room = restartsInProgress.decrementAndGet() == 0 ? needed : largest;
         unusedBytes = 0;
-        restartsInProgress.decrementAndGet();
     }
 
     /** Records the size of a message for which a writer was enlarged to the estimate. */

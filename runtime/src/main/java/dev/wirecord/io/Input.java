@@ -38,13 +38,11 @@ public final class Input extends NumberInput {
 
     Input(byte[] buffer, int start, int limit, boolean strict, ReadLimits limits) {
         super(buffer, start, limit, strict);
-
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
     private Input(byte[] copy, ByteBuffer source, int start, int limit, boolean strict, ReadLimits limits) {
         super(copy, source, start, limit, strict);
-
         this.limits = Objects.requireNonNull(limits, "limits");
     }
 
@@ -133,7 +131,6 @@ public final class Input extends NumberInput {
         part.position = from;
         part.detaches = detaches;
         part.sourceStart = sourceStart;
-
         return part;
     }
 

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -94,6 +95,20 @@ class MixedSizesTest {
         long perMessage = allocated(() -> Collections.nCopies(200, small).forEach(call)) / 200;
 
         assertTrue(perMessage < 1500, perMessage + " bytes were allocated for each");
+    }
+
+    @ParameterizedTest
+    @MethodSource("allCalls")
+    void restartsOfSmallMessagesDoNotBringBackTheLargeEstimate(Consumer<List<Long>> call) {
+        List<List<Long>> varied = new Random(1)
+                .ints(1000, 200, 1200)
+                .mapToObj(MixedSizesTest::samples)
+                .toList();
+        call.accept(samples(20_000));
+
+        long perMessage = allocated(() -> varied.forEach(call)) / varied.size();
+
+        assertTrue(perMessage < 2500, perMessage + " bytes were allocated for each");
     }
 
     @ParameterizedTest
