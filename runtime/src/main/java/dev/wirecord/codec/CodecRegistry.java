@@ -21,9 +21,8 @@ public final class CodecRegistry {
 
     private final CodecFinder finder;
 
-    // The codecs of Kafka's own key range, one load away, because every frame needs one. Filled without
-    // synchronization,
-    // since codecs are immutable singletons.
+    // Caches the codecs of Kafka's own key range, because every frame needs one. Filled without synchronization,
+    // since codecs are thread-safe singletons.
     private final MessageCodec<?>[] requests = new MessageCodec<?>[CACHED_KEYS];
     private final MessageCodec<?>[] responses = new MessageCodec<?>[CACHED_KEYS];
 

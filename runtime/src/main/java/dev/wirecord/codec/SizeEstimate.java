@@ -14,8 +14,7 @@ final class SizeEstimate {
     private static final int MAX_UNUSED_BYTES = 2 * MAX_ROOM;
 
     // An adapter may encode nested messages with the same codec. If the estimate fell while their parent is written
-    // again,
-    // they would restart too, and the time would double with each level.
+    // again, they would restart too, and the time would double with each level.
     private final AtomicInteger restartsInProgress = new AtomicInteger();
 
     private int room;

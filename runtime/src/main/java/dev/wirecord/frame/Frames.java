@@ -239,9 +239,9 @@ public final class Frames {
     }
 
     /**
-     * Reads the header of a request without moving the buffer's position. The body is not read, and a large one is not copied. The
-     * registry need not have the request's version, so that a server can answer a version that it does not know
-     * (KIP-511).
+     * Reads the header of a request without moving the buffer's position. The body is not read, and a large one is not
+     * copied. The registry need not have the request's version, so that a server can answer a version that it does not
+     * know (KIP-511).
      *
      * @throws MalformedMessageException when the bytes are not such a frame
      * @throws UnknownApiException when the registry has no request with the header's key

@@ -22,16 +22,14 @@ public final class PooledWriter {
     private static final int MAX_RETAINED_CAPACITY = 64 * 1024;
 
     // A concurrent collector never clears a weak reference that is in constant use, so a buffer is also dropped after
-    // this
-    // many consecutive messages that fill less than a sixteenth of it.
+    // this many consecutive messages that fill less than a sixteenth of it.
     private static final int MAX_OVERSIZED_USES = 1000;
 
     // Filled without synchronization: a new slot has only a final field and default values.
     private static final PooledWriter[] POOL = new PooledWriter[SLOTS];
 
     // The id of the thread that used each slot last. It is only a hint, and is kept outside the slots so that searching
-    // it
-    // does not read memory that other threads write for every message.
+    // it does not read memory that other threads write for every message.
     private static final int[] OWNERS = new int[SLOTS];
 
     // AtomicBoolean would initialize VarHandles, which delays a program's first message by milliseconds.

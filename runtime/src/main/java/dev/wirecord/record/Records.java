@@ -31,8 +31,7 @@ public final class Records implements Iterable<RecordBatch> {
     public static final Records EMPTY = of(new byte[0]);
 
     // Marks a foreign buffer whose batches are views of it, rather than of a copy. A flag would make every instance
-    // eight
-    // bytes larger.
+    // eight bytes larger.
     private static final byte[] IN_PLACE = {};
 
     /** The array with the bytes; null or {@link #IN_PLACE} if they are in {@link #foreign}. */
