@@ -19,6 +19,9 @@ module dev.wirecord.runtime {
             wirecord.processor;
     exports dev.wirecord.record;
     exports dev.wirecord.schema;
+    exports dev.wirecord.schemafile to
+            dev.wirecord.json,
+            wirecord.processor;
     exports dev.wirecord.type;
 
     requires static com.github.luben.zstd_jni;

@@ -72,6 +72,7 @@ class ArchitectureTest {
             Map.entry("record", Set.of("compression", "error", "io")),
             Map.entry("rejection", Set.of("explain", "logical", "schema")),
             Map.entry("schema", Set.of("error", "logical", "type")),
+            Map.entry("schemafile", Set.of("schema")),
             Map.entry("type", Set.of("error", "io")),
             Map.entry("walk", Set.of("error", "io", "logical", "schema", "type")));
 

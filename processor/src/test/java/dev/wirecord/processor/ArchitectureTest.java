@@ -26,7 +26,7 @@ class ArchitectureTest {
     @CsvSource({
         "declaration, annotation logical schema processor.conversion processor.model processor.diagnostic",
         "check,       annotation logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
-        "schemas,     annotation schema processor.declaration processor.model processor.diagnostic",
+        "schemas,     annotation schema schemafile processor.declaration processor.model processor.diagnostic",
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
         "emit,        annotation logical schema codec processor.conversion processor.model",

@@ -8,6 +8,8 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schemafile.DefaultText;
+import dev.wirecord.schemafile.JavaEscapes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -142,7 +144,7 @@ final class FieldReader {
         Located<String> text = field.text("default", null);
         return text.value() == null || scalar == null
                 ? text
-                : new Located<>(DefaultText.plain(scalar, text.value()), text.anchor(), true);
+                : new Located<>(DefaultText.plain(scalar, text.value()).orElse(null), text.anchor(), true);
     }
 
     /** What a label names; one that only a fork of Kafka knows changes no byte. */

@@ -4,6 +4,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.schemafile.SchemaEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -105,7 +106,7 @@ public final class SchemaFiles {
 
     private void add(String name, byte[] bytes, boolean isNamed, SourceAnchor anchor) {
         try {
-            found.add(new SchemaFile(name, SchemaText.of(bytes), isNamed));
+            found.add(new SchemaFile(name, SchemaEncoding.of(bytes), isNamed));
         } catch (CharacterCodingException e) {
             diagnostics.report(anchor, Problem.SCHEMA_UNREADABLE, "It is not encoded in UTF-8 or UTF-16");
         }

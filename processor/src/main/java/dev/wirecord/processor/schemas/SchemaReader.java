@@ -10,6 +10,7 @@ import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.schemafile.MessageComments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

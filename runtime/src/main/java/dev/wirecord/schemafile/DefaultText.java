@@ -1,28 +1,31 @@
-package dev.wirecord.processor.schemas;
+package dev.wirecord.schemafile;
 
 import dev.wirecord.schema.ScalarType;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Defaults in the one spelling that we have, where Kafka's generator reads more. */
-final class DefaultText {
+public final class DefaultText {
 
     private static final Pattern OCTAL = Pattern.compile("[+-]?0[0-7]{1,20}");
     private static final Pattern PADDING = Pattern.compile("=+$");
 
     private DefaultText() {}
 
-    /** The default of a field of that type; null where it has none. */
-    static @Nullable String plain(ScalarType type, String text) {
+    /** Returns the normalized default of a field of that type; empty if the type ignores defaults. */
+    public static Optional<String> plain(ScalarType type, String text) {
+        // Records are null by default, whatever a schema says.
+        return type == ScalarType.RECORDS ? Optional.empty() : Optional.of(normalize(type, text));
+    }
+
+    private static String normalize(ScalarType type, String text) {
         return switch (type) {
-            // Null by default, whatever a schema says.
-            case RECORDS -> null;
             case STRING -> JavaEscapes.read(text);
             case UUID -> PADDING.matcher(text).replaceFirst("");
             // Kafka's generator copies the digits into Java, where a zero before them makes a number octal.
             case INT8, INT16, UINT16, INT32, UINT32, INT64 ->
                 OCTAL.matcher(text).matches() ? octal(text) : text;
-            case BOOL, FLOAT64, BYTES -> text;
+            case BOOL, FLOAT64, BYTES, RECORDS -> text;
         };
     }
 

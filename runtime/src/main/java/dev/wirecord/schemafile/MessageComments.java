@@ -1,4 +1,4 @@
-package dev.wirecord.processor.schemas;
+package dev.wirecord.schemafile;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.List;
  * The comments in a schema that stand among the attributes of the message: by Kafka's habit they tell what changed in
  * which version. Comments above the message are licences, those within fields are about the schema's text.
  */
-final class MessageComments {
+public final class MessageComments {
 
     private final String schema;
     private final List<String> lines = new ArrayList<>();
@@ -18,7 +18,7 @@ final class MessageComments {
     }
 
     /** The comments as paragraphs, separated by empty lines. */
-    static String of(String schema) {
+    public static String of(String schema) {
         MessageComments comments = new MessageComments(schema);
         int at = 0;
         while (at < schema.length()) {

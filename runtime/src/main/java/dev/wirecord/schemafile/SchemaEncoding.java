@@ -1,4 +1,4 @@
-package dev.wirecord.processor.schemas;
+package dev.wirecord.schemafile;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -6,18 +6,18 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** The text of a schema's file: UTF-8, or UTF-16 as some editors and shells of Windows write it. */
-final class SchemaText {
+public final class SchemaEncoding {
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
-    private SchemaText() {}
+    private SchemaEncoding() {}
 
     /**
      * The text without a byte order mark.
      *
      * @throws CharacterCodingException when the bytes are none
      */
-    static String of(byte[] bytes) throws CharacterCodingException {
+    public static String of(byte[] bytes) throws CharacterCodingException {
         String text =
                 encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;

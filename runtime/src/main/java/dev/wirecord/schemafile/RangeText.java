@@ -1,11 +1,11 @@
-package dev.wirecord.processor.schemas;
+package dev.wirecord.schemafile;
 
 import dev.wirecord.schema.Versions;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Version ranges as Kafka reads them, which is more than what anybody writes. */
-final class RangeText {
+public final class RangeText {
 
     private static final String NUMBER = "\\+?0*(\\d{1,5})";
     private static final Pattern RANGE = Pattern.compile(NUMBER + "(?:(\\+)|-" + NUMBER + ")?");
@@ -16,7 +16,7 @@ final class RangeText {
      * The range without signs and zeros before its numbers. One whose ends are the wrong way round has no versions. What
      * is no range stays as it is.
      */
-    static String plain(String text) {
+    public static String plain(String text) {
         Matcher range = RANGE.matcher(text);
         if (!range.matches()) {
             return text;

@@ -1,11 +1,11 @@
-package dev.wirecord.processor.schemas;
+package dev.wirecord.schemafile;
 
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Java's escapes in string defaults and {@code about} texts: Kafka's generator puts them into its source as they are, between quotes. */
-final class JavaEscapes {
+public final class JavaEscapes {
 
     /** Two backslashes, which begin no other escape, or a letter by its number. */
     private static final Pattern LETTER = Pattern.compile("\\\\(?:\\\\|u+([0-9a-fA-F]{4}))");
@@ -13,7 +13,7 @@ final class JavaEscapes {
     private JavaEscapes() {}
 
     /** What the text means between quotes in Java. One that Java would not compile there is taken as it is. */
-    static String read(String text) {
+    public static String read(String text) {
         if (text.indexOf('\\') < 0) {
             return text;
         }
