@@ -3,7 +3,9 @@ package dev.wirecord.properties;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.WirecordJson;
+import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.properties.ClassName.Location;
 import dev.wirecord.properties.DeclarationValues.Extra;
 import dev.wirecord.properties.JavaType.Struct;
@@ -78,6 +80,7 @@ class DeclarationsTest {
             }
         }
         roundTrip.check();
+        assertEquals(codec.schema(), SchemaText.parse(SchemaPrinter.print(codec.schema())));
         new VersionChoiceChecks<>(codec, declaration, objects).check(random);
     }
 

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.json.internal.SchemaText;
+import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageSchema;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +15,19 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.junit.jupiter.api.Test;
 
 class SchemaTextTest {
+
+    @Test
+    void readsBackEveryPrintedCatalogSchema() {
+        CodecRegistry registry = CodecRegistry.load();
+        for (CodecEntry entry : new KafkaCodecs().entries()) {
+            // A retired message has no codec.
+            if (!entry.versions().isNone()) {
+                MessageSchema schema = registry.codec(entry.name()).schema();
+
+                assertEquals(schema, SchemaText.parse(SchemaPrinter.print(schema)), entry.name());
+            }
+        }
+    }
 
     /** What the processor makes of the same files is compared with kafka-clients' bytes. */
     @Test
@@ -25,7 +41,7 @@ class SchemaTextTest {
         for (CodecEntry entry : entries) {
             String file = "/common/message/" + entry.name() + ".json";
             try (InputStream in = ApiMessageType.class.getResourceAsStream(file)) {
-                MessageSchema read = SchemaText.read(in);
+                MessageSchema read = SchemaText.parseAsCatalog(SchemaText.decode(in.readAllBytes()));
                 MessageSchema expected = registry.codec(entry.name()).schema();
 
                 // The processor needs words for Javadoc where a schema says nothing of a field.

@@ -1,0 +1,119 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
+import dev.wirecord.schemafile.MessageComments;
+import dev.wirecord.schemafile.SchemaEncoding;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Parses a schema in the format of Kafka's message generator. Every method throws {@link JsonTextException} with the
+ * position of the first error.
+ */
+public final class SchemaText {
+
+    private static final Set<String> ATTRIBUTES = Set.of(
+            "name",
+            "type",
+            "apiKey",
+            "validVersions",
+            "deprecatedVersions",
+            "flexibleVersions",
+            "fields",
+            "commonStructs",
+            "listeners",
+            "latestVersionUnstable");
+
+    private static final String MESSAGE_TYPES = Stream.of(MessageType.values())
+            .map(MessageType::kafkaName)
+            .collect(Collectors.joining(", ", "one of ", ""));
+
+    private SchemaText() {}
+
+    /** Decodes a file in UTF-8 or UTF-16. */
+    public static String decode(byte[] file) {
+        try {
+            return SchemaEncoding.of(file);
+        } catch (CharacterCodingException e) {
+            // The decoder stops at the first invalid byte, so its output gives the position.
+            CharBuffer valid = CharBuffer.allocate(file.length);
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(file), valid, true);
+            String before = valid.flip().toString();
+            int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+            throw new JsonTextException(
+                    "invalid byte sequence; save the file as UTF-8", line, before.length() - before.lastIndexOf('\n'));
+        }
+    }
+
+    /** Parses a schema; this reverses {@code SchemaPrinter.print}. */
+    public static MessageSchema parse(String text) {
+        return message(SchemaNode.parse(text), MessageComments.of(text), /* asCatalog= */ false);
+    }
+
+    /**
+     * Parses a schema with fields as the catalog has them: bytes are zero-copy, and whitespace in {@code about} is
+     * collapsed. Comments are dropped.
+     */
+    public static MessageSchema parseAsCatalog(String text) {
+        return message(SchemaNode.parse(text), "", /* asCatalog= */ true);
+    }
+
+    /** Returns an error at the name of a valid schema. */
+    public static JsonTextException errorAtName(String text, String reason) {
+        return SchemaNode.parse(text).error("name", reason);
+    }
+
+    private static MessageSchema message(SchemaNode json, String about, boolean asCatalog) {
+        json.requireObject("a schema", ATTRIBUTES);
+        String name = SchemaStructs.name(json);
+        MessageType declared =
+                json.convert("type", MESSAGE_TYPES, MessageType::of).orElseThrow(() -> json.missing("type"));
+        int apiKey = json.number("apiKey", Short.MAX_VALUE).orElse(MessageSchema.NO_API_KEY);
+        // Like the importer, which reads a request without an API key as data.
+        MessageType type = declared.hasApiKey() && apiKey == MessageSchema.NO_API_KEY ? MessageType.DATA : declared;
+        Versions versions = validVersions(json);
+        Versions flexible = flexibleVersions(json, versions);
+        return new MessageSchema(
+                name,
+                type,
+                type.hasApiKey() ? apiKey : MessageSchema.NO_API_KEY,
+                versions,
+                flexible,
+                json.texts("listeners"),
+                json.flag("latestVersionUnstable"),
+                new SchemaStructs(json, flexible, asCatalog).body(name),
+                about);
+    }
+
+    private static Versions validVersions(SchemaNode json) {
+        Versions versions = json.versions("validVersions").orElseThrow(() -> json.missing("validVersions"));
+        String written = json.required("validVersions");
+        if (versions.isOpen() || (versions.isNone() && !written.equals("none"))) {
+            throw json.error(
+                    "validVersions",
+                    "\"validVersions\" must be a closed range such as \"0-3\", but was \"" + written + "\"");
+        }
+        return versions;
+    }
+
+    private static Versions flexibleVersions(SchemaNode json, Versions valid) {
+        if (!valid.isNone() && json.word("flexibleVersions").isEmpty()) {
+            throw json.missing("flexibleVersions");
+        }
+        Versions flexible = json.versions("flexibleVersions").orElse(Versions.NONE);
+        if (!flexible.isNone() && !flexible.isOpen()) {
+            throw json.error(
+                    "flexibleVersions",
+                    "\"flexibleVersions\" must be \"none\" or an open range such as \"0+\", but was \"" + flexible
+                            + "\"");
+        }
+        return flexible;
+    }
+}
