@@ -9,35 +9,37 @@ import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explain.ValueReader;
-import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.json.internal.BodyDecoder;
+import dev.wirecord.json.internal.BodyEncoder;
 import dev.wirecord.json.internal.JsonMismatchException;
-import dev.wirecord.json.internal.JsonReader;
+import dev.wirecord.json.internal.JsonSource;
+import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.JsonTexts;
-import dev.wirecord.json.internal.JsonWriter;
+import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
-import dev.wirecord.schema.MessageSchema;
-import java.nio.ByteBuffer;
 
 /**
- * Converts a message to and from the JSON format of the {@code *JsonConverter} classes in kafka-clients. The JSON holds
- * wire values, so an {@code Instant} is a number and a {@code Map} is an array of entries. Arrays are limited to
- * 1,000,000 elements in both directions. Immutable and thread-safe.
+ * Converts a message to and from the JSON format of the {@code *JsonConverter} classes in kafka-clients. By default it
+ * writes wire values, so an {@code Instant} is a number and a {@code Map} is an array of entries; see
+ * {@link #withReadableValues}. Arrays are limited to 1,000,000 elements in both directions. Immutable and thread-safe.
  *
  * @param <T> the record of the message
  */
 public final class WirecordJson<T> {
 
     private final MessageCodec<T> codec;
-    private final MessageSchema schema;
-    private final boolean enumNames;
+    private final MessageForms forms;
+    private final JsonStyle style;
+    private final BodyDecoder decoder;
+    private final BodyEncoder encoder;
 
-    private WirecordJson(MessageCodec<T> codec, boolean enumNames) {
+    private WirecordJson(MessageCodec<T> codec, MessageForms forms, JsonStyle style) {
         this.codec = codec;
-        this.schema = codec.schema();
-        this.enumNames = enumNames;
+        this.forms = forms;
+        this.style = style;
+        this.decoder = new BodyDecoder(forms, style);
+        this.encoder = new BodyEncoder(forms, MissingFields.OPTIONAL);
     }
 
     /**
@@ -53,7 +55,8 @@ public final class WirecordJson<T> {
 
     /** Creates a converter that uses the given codec. */
     public static <T> WirecordJson<T> of(MessageCodec<T> codec) {
-        return new WirecordJson<>(requireNonNull(codec, "codec must not be null"), /* enumNames= */ false);
+        requireNonNull(codec, "codec must not be null");
+        return new WirecordJson<>(codec, new MessageForms(codec.schema()), JsonStyle.WIRE);
     }
 
     /**
@@ -61,12 +64,22 @@ public final class WirecordJson<T> {
      * accepts both names and numbers; Kafka's converters accept only numbers.
      */
     public WirecordJson<T> withEnumNames() {
-        return new WirecordJson<>(codec, /* enumNames= */ true);
+        return style == JsonStyle.WIRE ? new WirecordJson<>(codec, forms, JsonStyle.ENUM_NAMES) : this;
     }
 
     /**
-     * Converts a value to one line of JSON. Unknown tagged fields are omitted, as in Kafka. That includes the unknown case
-     * of a sealed interface, which becomes an empty object that {@link #fromJson} rejects.
+     * Returns a converter that writes each Java type in its usual JSON form: decimals as numbers, times in ISO 8601, UUIDs
+     * with dashes, maps as objects, optionals as their value and enums by name. It also writes unknown tagged fields, so
+     * that {@link #fromJson} returns a value with the same bytes. Kafka's converters cannot read this form.
+     */
+    public WirecordJson<T> withReadableValues() {
+        return new WirecordJson<>(codec, forms, JsonStyle.READABLE);
+    }
+
+    /**
+     * Converts a value to one line of JSON. Except with {@link #withReadableValues}, unknown tagged fields are omitted,
+     * as in Kafka. That includes the unknown case of a sealed interface, which becomes an empty object that
+     * {@link #fromJson} rejects.
      *
      * @throws UnsupportedVersionException if the message does not have that version, or the version cannot carry the value
      * @throws WirecordJsonException if the value is invalid or exceeds a limit
@@ -74,9 +87,7 @@ public final class WirecordJson<T> {
     public String toJson(T value, int version) {
         requireNonNull(value, "value must not be null");
         try {
-            ByteBuffer body = ByteBuffer.wrap(codec.at(version).encode(value));
-            JsonWriter writer = new JsonWriter(schema, version, /* recordsAsSize= */ false, enumNames);
-            return JsonTexts.printCompact(writer.write(ValueReader.read(schema, version, body)));
+            return decoder.decode(codec.at(version).encode(value), version);
         } catch (InvalidValueException e) {
             throw new WirecordJsonException(
                     String.valueOf(e.getMessage()), e.fieldPath().orElse(""), e.getCause());
@@ -86,7 +97,8 @@ public final class WirecordJson<T> {
     }
 
     /**
-     * Parses one JSON object. Every field of the version is required unless it is tagged.
+     * Parses one JSON object with wire values, readable values or a mix of both. Every field of the version is required
+     * unless it is tagged or optional.
      *
      * @throws UnsupportedVersionException if the message does not have that version
      * @throws WirecordJsonException if the JSON is malformed or does not match the message. An exception from a record's
@@ -94,25 +106,25 @@ public final class WirecordJson<T> {
      */
     public T fromJson(String json, int version) {
         requireNonNull(json, "json must not be null");
-        schema.requireVersion(version);
-        byte[] body = ValueWriter.write(schema, version, parse(json, version));
+        try {
+            return decode(json, encoder.encode(JsonSource.of(json), version).bytes(), version);
+        } catch (JsonTextException e) {
+            throw new WirecordJsonException(context(version), e);
+        } catch (JsonMismatchException e) {
+            throw new WirecordJsonException(e);
+        }
+    }
+
+    private T decode(String json, byte[] body, int version) {
         try {
             return codec.at(version).decode(body);
         } catch (MalformedMessageException e) {
+            // A key that a map has twice is a syntax error, which has a position.
+            JsonTexts.parse(json);
             throw withoutOffset(e, version);
         } catch (RuntimeException e) {
             // Codecs rethrow exceptions from message and struct constructors unchanged.
             throw new WirecordJsonException(context(version) + ": a record constructor threw " + e, "", e);
-        }
-    }
-
-    private FieldValues parse(String json, int version) {
-        try {
-            return new JsonReader(schema, version, MissingFields.REFUSED).read(JsonTexts.parse(json));
-        } catch (JsonTextException e) {
-            throw new WirecordJsonException(context(version), e);
-        } catch (JsonMismatchException e) {
-            throw new WirecordJsonException(String.valueOf(e.getMessage()), e.path(), null);
         }
     }
 
@@ -124,6 +136,6 @@ public final class WirecordJson<T> {
     }
 
     private String context(int version) {
-        return schema.name() + " v" + version;
+        return codec.name() + " v" + version;
     }
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.json;
 
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.json.internal.JsonMismatchException;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.VisibleText;
 import java.util.Optional;
@@ -23,6 +24,10 @@ public final class WirecordJsonException extends KafkaCodecException {
 
     WirecordJsonException(String context, JsonTextException error) {
         this(context + ", " + error.getMessage(), "", error.line(), error.column());
+    }
+
+    WirecordJsonException(JsonMismatchException error) {
+        this(String.valueOf(error.getMessage()), error.path(), 0, 0);
     }
 
     private WirecordJsonException(String message, String fieldPath, int line, int column) {

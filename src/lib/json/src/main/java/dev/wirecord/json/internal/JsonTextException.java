@@ -17,15 +17,18 @@ public final class JsonTextException extends RuntimeException {
         this.column = column;
     }
 
+    JsonTextException(String reason, JsonLocation place) {
+        this(reason, place.getLineNr(), place.getColumnNr());
+    }
+
     static JsonTextException of(JsonProcessingException error, JsonLocation place) {
         // Jackson adds names of its own settings and classes, which help nobody who wrote the text.
         String reason = error.getOriginalMessage()
                 .replaceAll("^Non-standard token '(.*?)'.*", "$1 is not a JSON number: write \"$1\", in quotes")
                 .replaceAll(", from `[^`]*`|: enable `[^`]*` to allow", "")
                 .replaceAll("maybe a \\(non-standard\\) comment\\?.*", "JSON has no comments")
-                .replaceAll("^Trailing token .*", "another value begins here, and one JSON value was expected")
                 .replaceAll("(?s)(?: \\(start marker| \\(bound as).*", "");
-        return new JsonTextException(reason, place.getLineNr(), place.getColumnNr());
+        return new JsonTextException(reason, place);
     }
 
     /** The line of the text, from 1. */

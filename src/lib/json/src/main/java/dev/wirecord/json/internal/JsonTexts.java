@@ -1,22 +1,25 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.core.util.Separators.Spacing;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NumericNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 
 /** JSON as text. */
 public final class JsonTexts {
@@ -26,29 +29,12 @@ public final class JsonTexts {
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
-
-    private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .nodeFactory(new FiniteNumbers())
-            .build();
+    private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY).build();
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
-
-    /** JSON text has no infinite numbers, but a parser makes them of those that are too large. */
-    private static final class FiniteNumbers extends JsonNodeFactory {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public NumericNode numberNode(double value) {
-            if (Double.isInfinite(value)) {
-                throw new ArithmeticException("a number is too large: write \"Infinity\" or \"-Infinity\", in quotes");
-            }
-            return super.numberNode(value);
-        }
-    }
 
     private JsonTexts() {}
 
@@ -58,9 +44,17 @@ public final class JsonTexts {
      * @throws JsonTextException when the text is no JSON; it has the line and column
      */
     public static JsonNode parse(String text) {
-        String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        try (JsonParser parser = MAPPER.createParser(unmarked)) {
-            return parse(parser);
+        try (JsonParser parser = tokens(text)) {
+            return parse(parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read an in-memory string", e);
+        }
+    }
+
+    /** Returns a parser that does not look for duplicate keys. */
+    static JsonParser tokens(String text) {
+        try {
+            return FACTORY.createParser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read an in-memory string", e);
         }
@@ -71,19 +65,71 @@ public final class JsonTexts {
             if (parser.nextToken() == null) {
                 throw new JsonTextException("the text is empty, and has no JSON", 1, 1);
             }
-            return MAPPER.readerFor(JsonNode.class).readValue(parser);
+            JsonNode value = value(parser);
+            if (parser.nextToken() != null) {
+                throw new JsonTextException(
+                        "another value begins here, and one JSON value was expected", parser.currentTokenLocation());
+            }
+            return value;
         } catch (JsonProcessingException e) {
             // An exceeded limit, such as the nesting depth, has no location of its own.
             throw JsonTextException.of(e, e.getLocation() == null ? parser.currentTokenLocation() : e.getLocation());
-        } catch (ArithmeticException e) {
-            JsonLocation place = parser.currentTokenLocation();
-            throw new JsonTextException(e.getMessage(), place.getLineNr(), place.getColumnNr());
         }
     }
 
-    /** Writes JSON on one line, with invisible characters escaped. */
-    public static String printCompact(JsonNode json) {
-        return VisibleText.ofJson(json.toString());
+    // Jackson's tree reader loses either the scale of 19.90 or the sign of -0.0, depending on its settings.
+    private static JsonNode value(JsonParser parser) throws IOException {
+        if (parser.hasToken(JsonToken.START_OBJECT)) {
+            ObjectNode object = NODES.objectNode();
+            for (String name; (name = parser.nextFieldName()) != null; ) {
+                parser.nextToken();
+                object.set(name, value(parser));
+            }
+            return object;
+        }
+        if (parser.hasToken(JsonToken.START_ARRAY)) {
+            ArrayNode array = NODES.arrayNode();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                array.add(value(parser));
+            }
+            return array;
+        }
+        return switch (parser.currentToken()) {
+            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_NUMBER_INT -> integer(parser);
+            case VALUE_NUMBER_FLOAT -> fraction(parser);
+            case VALUE_NULL -> NODES.nullNode();
+            default -> NODES.booleanNode(parser.getBooleanValue());
+        };
+    }
+
+    private static JsonNode integer(JsonParser parser) throws IOException {
+        return switch (parser.getNumberType()) {
+            case INT -> NODES.numberNode(parser.getIntValue());
+            case LONG -> NODES.numberNode(parser.getLongValue());
+            default -> NODES.numberNode(parser.getBigIntegerValue());
+        };
+    }
+
+    /** Returns a double if that keeps all digits, and otherwise a decimal. */
+    private static JsonNode fraction(JsonParser parser) throws IOException {
+        String text = parser.getText();
+        double value = parser.getDoubleValue();
+        if (Double.isInfinite(value)) {
+            throw new JsonTextException(
+                    "a number is too large: write \"Infinity\" or \"-Infinity\", in quotes",
+                    parser.currentTokenLocation());
+        }
+        try {
+            BigDecimal exact = new BigDecimal(text);
+            boolean isNegativeZero = exact.signum() == 0 && text.startsWith("-");
+            return isNegativeZero || exact.equals(BigDecimal.valueOf(value))
+                    ? DoubleNode.valueOf(value)
+                    : DecimalNode.valueOf(exact);
+        } catch (NumberFormatException e) {
+            // The exponent is below the range of an int.
+            return DoubleNode.valueOf(value);
+        }
     }
 
     /** Writes JSON over several lines, indented by two spaces, without a line feed behind it and with all letters visible. */

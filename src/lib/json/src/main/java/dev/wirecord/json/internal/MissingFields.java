@@ -1,9 +1,13 @@
 package dev.wirecord.json.internal;
 
-/** What to do about fields of the version that the JSON leaves out. Tagged fields may always be missing. */
+/** Which fields of a version the JSON may omit, besides the tagged ones. An omitted field has its default. */
 public enum MissingFields {
-    /** They are an error, as for kafka-clients' converters. */
+    /** None, as in kafka-clients' converters. */
     REFUSED,
-    /** They hold their defaults. */
+    /** Optionals. */
+    OPTIONAL,
+    /** Optionals, and fields that some version of the message lacks. */
+    VERSIONED,
+    /** All. */
     DEFAULT
 }

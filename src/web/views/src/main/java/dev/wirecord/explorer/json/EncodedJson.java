@@ -1,9 +1,9 @@
 package dev.wirecord.explorer.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explain.ValueWriter;
-import dev.wirecord.json.internal.JsonReader;
+import dev.wirecord.json.internal.BodyEncoder;
+import dev.wirecord.json.internal.JsonSource;
+import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
@@ -25,18 +25,16 @@ public record EncodedJson(int version, byte[] body) {
      * @throws JsonMismatchException when no version can be written; it says what is wrong in the highest
      */
     public static EncodedJson best(MessageSchema message, Versions versions, JsonNode json) {
+        BodyEncoder encoder = new BodyEncoder(new MessageForms(message), MissingFields.DEFAULT);
         EncodedJson incomplete = null;
         JsonMismatchException refusal = null;
         for (int version = versions.highest(); version >= versions.lowest(); version--) {
-            JsonReader reader = new JsonReader(message, version, MissingFields.DEFAULT);
             try {
-                FieldValues values = reader.read(json);
-                if (incomplete == null || !reader.hasDropped()) {
-                    incomplete = new EncodedJson(version, ValueWriter.write(message, version, values));
+                BodyEncoder.Body body = encoder.encode(JsonSource.of(json), version);
+                if (body.dropped().isEmpty()) {
+                    return new EncodedJson(version, body.bytes());
                 }
-                if (!reader.hasDropped()) {
-                    return incomplete;
-                }
+                incomplete = incomplete == null ? new EncodedJson(version, body.bytes()) : incomplete;
             } catch (dev.wirecord.json.internal.JsonMismatchException e) {
                 refusal = refusal == null ? new JsonMismatchException(e) : refusal;
             }

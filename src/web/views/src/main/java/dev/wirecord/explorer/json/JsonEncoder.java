@@ -2,11 +2,14 @@ package dev.wirecord.explorer.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explain.ValueWriter;
-import dev.wirecord.json.internal.JsonReader;
+import dev.wirecord.json.internal.BodyEncoder;
+import dev.wirecord.json.internal.JsonSource;
+import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
+import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageSchema;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Bodies of one message at one version from JSON, as kafka-clients reads it. A tagged field that is missing holds its
@@ -16,11 +19,15 @@ import dev.wirecord.schema.MessageSchema;
  * <p>Stricter than kafka-clients: a member that the message never has is an error, not ignored, and so is an int8 above
  * 127, which kafka-clients would lower by 128, and a text with half of a surrogate pair, for which it would write a
  * question mark. More lenient: a number that has a name may be that, and a float64 may be a whole number, or one of the texts {@code NaN}, {@code Infinity} and
- * {@code -Infinity}, which is how JSON text has to write what no JSON number can be. Immutable.
+ * {@code -Infinity}, which is how JSON text has to write what no JSON number can be. Java types may have
+ * their readable forms, and custom messages may omit optionals. Immutable.
  */
 public final class JsonEncoder {
 
-    private final MessageSchema message;
+    private static final Set<String> KAFKA_MESSAGES = new KafkaCodecs()
+            .entries().stream().map(entry -> entry.type() + " " + entry.name()).collect(Collectors.toUnmodifiableSet());
+
+    private final BodyEncoder encoder;
     private final int version;
 
     /**
@@ -30,7 +37,10 @@ public final class JsonEncoder {
      */
     public JsonEncoder(MessageSchema message, int version) {
         message.requireVersion(version);
-        this.message = message;
+        // An optional string has the schema of a field that Kafka's converters require, such as groupInstanceId.
+        boolean isKafkaMessage = KAFKA_MESSAGES.contains(message.type() + " " + message.name());
+        this.encoder = new BodyEncoder(
+                new MessageForms(message), isKafkaMessage ? MissingFields.REFUSED : MissingFields.OPTIONAL);
         this.version = version;
     }
 
@@ -41,8 +51,7 @@ public final class JsonEncoder {
      */
     public byte[] encode(JsonNode json) {
         try {
-            FieldValues values = new JsonReader(message, version, MissingFields.REFUSED).read(json);
-            return ValueWriter.write(message, version, values);
+            return encoder.encode(JsonSource.of(json), version).bytes();
         } catch (dev.wirecord.json.internal.JsonMismatchException e) {
             throw new JsonMismatchException(e);
         }

@@ -1,0 +1,73 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.explain.ValueReader;
+import dev.wirecord.io.BigEndian;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.schema.MessageSchema;
+import java.nio.ByteBuffer;
+
+/** Converts the bytes of a message to one line of JSON. Immutable and thread-safe. */
+public final class BodyDecoder {
+
+    /** Writers have no element limit, and a stored value must stay readable. */
+    static final ReadLimits NO_COUNT_LIMITS =
+            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
+
+    private final MessageForms forms;
+    private final JsonStyle style;
+
+    public BodyDecoder(MessageForms forms, JsonStyle style) {
+        this.forms = forms;
+        this.style = style;
+    }
+
+    /**
+     * Converts a body, within the default read limits.
+     *
+     * @throws UnsupportedVersionException if the message does not have that version
+     * @throws MalformedMessageException if the bytes are not exactly one body
+     */
+    public String decode(byte[] body, int version) {
+        return decode(body, 0, version, ReadLimits.DEFAULT);
+    }
+
+    /** Converts an int16 version and a body, and throws as {@link #decode(byte[], int)} does. */
+    public String decodeStored(byte[] value) {
+        MessageSchema schema = forms.schema();
+        if (value.length < Short.BYTES) {
+            throw new MalformedMessageException(
+                    "expected the int16 version prefix of " + schema.name(), 0, value.length);
+        }
+        int version = BigEndian.getShort(value, 0);
+        if (!schema.versions().contains(version)) {
+            throw new UnsupportedVersionException(schema.name() + ": unsupported version; the data has version "
+                    + version + " and the schema has versions " + schema.versions());
+        }
+        return decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
+    }
+
+    private String decode(byte[] bytes, int offset, int version, ReadLimits limits) {
+        StructForm body = forms.body(version);
+        Decoding decoding = new Decoding(bytes, limits, style);
+        decoding.in.moveTo(offset);
+        try {
+            body.decode(decoding);
+            decoding.in.requireEnd();
+        } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw diagnose(bytes, offset, version, e);
+        }
+        return decoding.out.toString();
+    }
+
+    /** Reads the bytes again with a slower reader that knows the field and the exact offset. */
+    private RuntimeException diagnose(byte[] bytes, int offset, int version, RuntimeException original) {
+        try {
+            ValueReader.read(forms.schema(), version, ByteBuffer.wrap(bytes, offset, bytes.length - offset));
+            return original;
+        } catch (MalformedMessageException e) {
+            return e.at(e.reason(), e.offset() + offset, e.remaining());
+        }
+    }
+}

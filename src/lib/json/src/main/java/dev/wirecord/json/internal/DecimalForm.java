@@ -1,0 +1,66 @@
+package dev.wirecord.json.internal;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.codec.Conversions;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A {@code BigDecimal}: a number or a string, with as many digits after the point as its scale. */
+final class DecimalForm extends CompositeForm<BigDecimal> {
+
+    // More than the digits of the largest decimal that a codec accepts. Parsing takes quadratic time.
+    private static final int MAX_CHARS = 25_000;
+
+    // Beyond these limits, parsers reject a number or read it as infinite.
+    private static final int MAX_NUMBER_CHARS = 1000;
+    private static final int MAX_NUMBER_EXPONENT = 308;
+
+    // A higher scale is written as an exponent, so that a few bytes cannot become thousands of zeros.
+    private static final int MAX_PLAIN_SCALE = 64;
+
+    DecimalForm(StructForm struct, List<ScalarForm> parts) {
+        super(struct, parts);
+    }
+
+    @Override
+    @Nullable BigDecimal parse(JsonParser parser) throws IOException {
+        try {
+            if (parser.hasToken(JsonToken.VALUE_STRING)) {
+                return parser.getTextLength() <= MAX_CHARS ? new BigDecimal(parser.getText()) : null;
+            }
+            return parser.currentToken().isNumeric() ? parser.getDecimalValue() : null;
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    @Override
+    void append(BigDecimal value, Decoding bytes) {
+        String text = value.scale() >= 0 && value.scale() <= MAX_PLAIN_SCALE ? value.toPlainString() : value.toString();
+        if (text.length() > MAX_NUMBER_CHARS || value.precision() - value.scale() > MAX_NUMBER_EXPONENT) {
+            bytes.appendQuoted(text);
+        } else {
+            bytes.out.append(text);
+        }
+    }
+
+    @Override
+    @SuppressWarnings("ByteBufferBackingArray") // it wraps a whole array
+    BigDecimal fromParts(List<Object> parts) {
+        return Conversions.toDecimal(((Long) parts.get(0)).intValue(), ((ByteBuffer) parts.get(1)).array());
+    }
+
+    @Override
+    List<Object> toParts(BigDecimal value) {
+        return List.of((long) value.scale(), ByteBuffer.wrap(Conversions.toUnscaled(value)));
+    }
+
+    @Override
+    String expected() {
+        return "a decimal such as 19.99 or \"19.99\", or an object with scale and unscaled";
+    }
+}

@@ -1,0 +1,59 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.io.Input;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The encoded default of a field in one version. */
+final class DefaultValue {
+
+    private final byte[] bytes;
+    private final Predicate<Input> test;
+
+    private DefaultValue(byte[] bytes, Predicate<Input> test) {
+        this.bytes = bytes;
+        this.test = test;
+    }
+
+    /** Returns a default that only these bytes have. */
+    static DefaultValue of(byte[] bytes) {
+        return new DefaultValue(bytes, in -> skip(in, bytes));
+    }
+
+    /** Returns the default of a float64. Kafka compares numbers, so -0.0 is the default 0.0, and NaN is never one. */
+    static DefaultValue of(double value) {
+        return new DefaultValue(
+                ByteBuffer.allocate(Double.BYTES).putDouble(value).array(), in -> in.readFloat64() == value);
+    }
+
+    /** Returns the default of a struct, which is the sequence of these parts. */
+    static DefaultValue of(List<DefaultValue> parts) {
+        BodyBuffer out = new BodyBuffer(0);
+        parts.forEach(part -> out.put(part.bytes));
+        return new DefaultValue(out.toByteArray(), in -> parts.stream().allMatch(part -> part.isNext(in)));
+    }
+
+    /** Returns these bytes as the substitute for a null default that the version cannot write. */
+    DefaultValue insteadOfNull() {
+        return new DefaultValue(bytes, in -> false);
+    }
+
+    void put(BodyBuffer out) {
+        out.put(bytes);
+    }
+
+    /** Returns whether the next value is the default. If so, the input is after it, and otherwise anywhere. */
+    boolean isNext(Input in) {
+        return test.test(in);
+    }
+
+    private static boolean skip(Input in, byte[] expected) {
+        for (byte b : expected) {
+            if (in.readInt8() != b) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

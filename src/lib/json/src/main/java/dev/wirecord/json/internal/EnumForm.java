@@ -1,0 +1,105 @@
+package dev.wirecord.json.internal;
+
+import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.schema.ScalarType;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An enum code, an error code or one of Kafka's enumerations: a number, a name, or for bits an array of names. */
+final class EnumForm extends IntegerForm {
+
+    private final Enumeration enumeration;
+    private final boolean isClosed;
+    private final Map<String, Integer> codes = new HashMap<>();
+
+    /** Creates a form; {@code isClosed} says that codecs reject a code without a name. */
+    EnumForm(ScalarType type, Enumeration enumeration, boolean isClosed) {
+        super(type);
+        this.enumeration = enumeration;
+        this.isClosed = isClosed;
+        enumeration.names().forEach((code, name) -> codes.putIfAbsent(name, enumeration.isBits() ? 1 << code : code));
+    }
+
+    @Override
+    boolean tryEncode(Encoding json) throws IOException {
+        if (!enumeration.isBits() || !json.is(JsonToken.START_ARRAY)) {
+            return super.tryEncode(json);
+        }
+        int bits = 0;
+        while (json.parser.nextToken() != JsonToken.END_ARRAY) {
+            Integer bit = json.is(JsonToken.VALUE_STRING) ? code(json.parser.getText()) : null;
+            if (bit == null) {
+                return false;
+            }
+            bits |= bit;
+        }
+        return encodeNumber(bits, json);
+    }
+
+    @Override
+    boolean encodeText(String text, Encoding json) {
+        Integer code = code(text);
+        return code != null && encodeNumber(code, json);
+    }
+
+    private @Nullable Integer code(String name) {
+        Integer exact = codes.get(name);
+        if (exact != null) {
+            return exact;
+        }
+        List<String> similar = enumeration.names().values().stream()
+                .filter(name::equalsIgnoreCase)
+                .distinct()
+                .toList();
+        if (similar.size() > 1) {
+            throw Mismatch.invalid(JsonWords.quote(name) + " is ambiguous: it matches " + String.join(" and ", similar)
+                    + ", which differ only in case");
+        }
+        return similar.isEmpty() ? null : codes.get(similar.get(0));
+    }
+
+    @Override
+    void check(long value) {
+        if (isClosed && !enumeration.names().containsKey((int) value)) {
+            throw Mismatch.of("the unknown code " + value, names());
+        }
+    }
+
+    @Override
+    void decode(Decoding bytes) {
+        long value = read(bytes.in);
+        if (!bytes.enumNames) {
+            bytes.out.append(value);
+        } else if (enumeration.isBits()) {
+            appendBits(value, bytes);
+        } else {
+            String name = enumeration.names().get((int) value);
+            if (name == null) {
+                bytes.out.append(value);
+            } else {
+                bytes.appendQuoted(name);
+            }
+        }
+    }
+
+    private void appendBits(long value, Decoding bytes) {
+        List<String> names = enumeration.namesOf(value);
+        if (!names.isEmpty()) {
+            bytes.out.append("[\"").append(String.join("\",\"", names)).append("\"]");
+        } else {
+            bytes.out.append(value == 0 ? "[]" : Long.toString(value));
+        }
+    }
+
+    @Override
+    String expected() {
+        return super.expected() + ", or " + (enumeration.fields().isEmpty() ? "the name of an error" : names());
+    }
+
+    private String names() {
+        return String.join(", ", enumeration.names().values());
+    }
+}

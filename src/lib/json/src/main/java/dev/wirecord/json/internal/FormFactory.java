@@ -1,0 +1,207 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.DefaultValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MinimumSizes;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/** Creates the forms of one version of a message from its schema. */
+final class FormFactory {
+
+    // A marker lists only the constants that fit in 48,000 bytes, so one that is nearly that long may be incomplete.
+    private static final int MAX_COMPLETE_MARKER_BYTES = 47_000;
+
+    private static final byte[] NO_BYTES = {};
+
+    private final MessageSchema message;
+    private final int version;
+    private final MinimumSizes minimumSizes;
+
+    /** The factories by version, for fields that this version lacks. */
+    private final Map<Integer, FormFactory> factories;
+
+    private final IdentityHashMap<StructSchema, List<Member>> members = new IdentityHashMap<>();
+
+    private FormFactory(MessageSchema message, int version, Map<Integer, FormFactory> factories) {
+        this.message = message;
+        this.version = version;
+        this.minimumSizes = new MinimumSizes(message, version);
+        this.factories = factories;
+    }
+
+    static StructForm body(MessageSchema message, int version) {
+        return new FormFactory(message, version, new HashMap<>()).struct(message.body(), LogicalType.PLAIN);
+    }
+
+    private StructForm struct(StructSchema struct, LogicalType type) {
+        List<Member> fields = members(struct);
+        return new StructForm(struct, fields, new TagSection(fields, isFlexible(struct), type));
+    }
+
+    private boolean isFlexible(StructSchema struct) {
+        return struct.flexible(message.flexible()).contains(version);
+    }
+
+    private List<Member> members(StructSchema struct) {
+        List<Member> list = members.get(struct);
+        if (list == null) {
+            list = new ArrayList<>();
+            for (FieldSchema field : struct.fields()) {
+                list.add(member(field, list.size(), struct.flexible(message.flexible())));
+            }
+            members.put(struct, list);
+        }
+        return list;
+    }
+
+    private Member member(FieldSchema field, int index, Versions flexible) {
+        boolean isPresent = field.isPresent(version);
+        FormFactory factory = isPresent ? this : factoryThatHas(field);
+        boolean isCompact = !field.isPositional(version) || field.isCompact(version, flexible);
+        Form form = factory.form(field, isCompact);
+        DefaultValue value = factory.nonNullDefault(field, isCompact);
+        if (isPresent ? !field.isNullable(version) : field.nullable().isNone()) {
+            value = field.isNullByDefault() ? value.insteadOfNull() : value;
+            return new Member(message, version, field, index, form, value);
+        }
+        byte[] marker = field.type() instanceof StructSchema ? new byte[] {1} : NO_BYTES;
+        byte[] nullBytes = nullBytes(field.type(), isCompact, field.isPositional(version));
+        value = field.isNullByDefault()
+                ? DefaultValue.of(nullBytes)
+                : DefaultValue.of(List.of(DefaultValue.of(marker), value));
+        return new Member(message, version, field, index, new NullableForm(form, nullBytes, marker), value);
+    }
+
+    /** Returns the factory of the last version with the field. Its value is parsed only to see if it is the default. */
+    private FormFactory factoryThatHas(FieldSchema field) {
+        Versions versions = field.versions().intersect(message.versions());
+        return versions.isNone()
+                ? this
+                : factories.computeIfAbsent(versions.highest(), other -> new FormFactory(message, other, factories));
+    }
+
+    private static byte[] nullBytes(FieldType type, boolean isCompact, boolean isPositional) {
+        if (type instanceof StructSchema) {
+            return new byte[] {(byte) (isPositional ? -1 : 0)};
+        }
+        BodyBuffer out = new BodyBuffer(Integer.BYTES);
+        out.putLength(isCompact, type == ScalarType.STRING ? Short.BYTES : Integer.BYTES, -1);
+        return out.toByteArray();
+    }
+
+    private DefaultValue nonNullDefault(FieldSchema field, boolean isCompact) {
+        if (field.type() instanceof StructSchema struct) {
+            List<DefaultValue> parts = new ArrayList<>();
+            members(struct).stream().filter(Member::isPositional).forEach(member -> parts.add(member.defaultValue));
+            parts.add(DefaultValue.of(new byte[isFlexible(struct) ? 1 : 0]));
+            return DefaultValue.of(parts);
+        }
+        if (field.type() == ScalarType.FLOAT64) {
+            return DefaultValue.of((double) field.scalarDefault());
+        }
+        BodyBuffer out = new BodyBuffer(Long.BYTES);
+        if (field.type() instanceof ScalarType type && (type.isFixedSize() || type == ScalarType.STRING)) {
+            scalar(field, type, isCompact).put(out, field.isNullByDefault() ? "" : field.scalarDefault());
+        } else {
+            out.putLength(isCompact, Integer.BYTES, 0);
+        }
+        return DefaultValue.of(out.toByteArray());
+    }
+
+    private Form form(FieldSchema field, boolean isCompact) {
+        LogicalType type = LogicalType.of(field);
+        if (field.type() instanceof ArrayType array) {
+            return array(field, array.element(), type, isCompact);
+        }
+        if (field.type() instanceof ScalarType scalar && !type.absent().isEmpty()) {
+            return new AbsentForm(scalar(field, scalar, isCompact), DefaultValues.parse(scalar, type.absent()));
+        }
+        return single(field, field.type(), isCompact);
+    }
+
+    private Form array(FieldSchema field, FieldType element, LogicalType type, boolean isCompact) {
+        Form form = single(field, element, isCompact);
+        int minSize = minimumSizes.ofElement(element, isCompact);
+        if (type.kind() == Kind.MAP && form instanceof StructForm entry) {
+            List<Member> parts = members((StructSchema) element);
+            if (parts.stream().allMatch(Member::isPositional) && parts.get(0).form instanceof ScalarForm key) {
+                ElementOrder order = new ElementOrder(key, "key");
+                ArrayForm entries = new ArrayForm(entry, element.kafkaName(), isCompact, minSize, order);
+                return new MapForm(entries, entry, key, parts.get(1).form);
+            }
+        }
+        ElementOrder order =
+                type.isSet() ? new ElementOrder(form instanceof ScalarForm key ? key : null, "element") : null;
+        return new ArrayForm(form, element.kafkaName(), isCompact, minSize, order);
+    }
+
+    private Form single(FieldSchema field, FieldType type, boolean isCompact) {
+        if (!(type instanceof StructSchema schema)) {
+            return scalar(field, (ScalarType) type, isCompact);
+        }
+        LogicalType logical = LogicalType.of(field);
+        StructForm struct = struct(schema, logical);
+        List<ScalarForm> parts = new ArrayList<>();
+        for (Member member : members(schema)) {
+            if (!member.isPositional() || !(member.form instanceof ScalarForm part)) {
+                return struct;
+            }
+            parts.add(part);
+        }
+        if (logical.kind() == Kind.OPTIONAL) {
+            return new OptionalForm(struct, parts.get(0));
+        }
+        if (logical.kind() == Kind.DECIMAL && parts.get(1) instanceof BytesForm) {
+            return new DecimalForm(struct, parts);
+        }
+        return logical.kind().isTimeStruct() ? new DateTimeForm(struct, parts, logical.kind()) : struct;
+    }
+
+    private ScalarForm scalar(FieldSchema field, ScalarType type, boolean isCompact) {
+        LogicalType logical = LogicalType.of(field);
+        return switch (type) {
+            case BOOL -> new BooleanForm();
+            case FLOAT64 -> new FloatForm(logical.kind() == Kind.FLOAT32);
+            case UUID -> new UuidForm();
+            case STRING -> new StringForm(type, isCompact, isClosedEnum(field) ? logical.names() : Set.of());
+            case BYTES, RECORDS ->
+                logical.kind() == Kind.TEXT
+                        ? new StringForm(type, isCompact, Set.of())
+                        : new BytesForm(type, isCompact);
+            case INT8, INT16, UINT16, INT32, UINT32, INT64 -> integer(field, type, logical.kind());
+        };
+    }
+
+    private IntegerForm integer(FieldSchema field, ScalarType type, Kind kind) {
+        return switch (kind) {
+            case EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS, TIME_NANOS -> new TimeForm(type, kind);
+            default ->
+                Enumerations.of(message.name(), field)
+                        .<IntegerForm>map(enumeration -> new EnumForm(type, enumeration, isClosedEnum(field)))
+                        .orElseGet(() -> new IntegerForm(type));
+        };
+    }
+
+    private static boolean isClosedEnum(FieldSchema field) {
+        LogicalType type = LogicalType.of(field);
+        return type.kind() == Kind.ENUM
+                && type.unknown() == Unknown.REJECTED
+                && field.about().getBytes(StandardCharsets.UTF_8).length <= MAX_COMPLETE_MARKER_BYTES;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.TemporalAccessor;
+
+/** Parses ISO 8601 text, and explains why text that looks like a time does not fit a field. */
+final class IsoTimes {
+
+    private IsoTimes() {}
+
+    /** Describes the text of a kind of time, for errors. */
+    static String describe(Kind kind) {
+        return switch (kind) {
+            case DURATION_MILLIS -> "an ISO 8601 duration such as \"PT1.5S\"";
+            case EPOCH_DAYS -> "an ISO 8601 date such as \"2024-01-31\"";
+            case TIME_NANOS -> "an ISO 8601 time such as \"09:30:00\"";
+            case LOCAL_DATE_TIME -> "an ISO 8601 date and time such as \"2024-01-31T09:30:00\"";
+            case ZONED_DATE_TIME -> "a date and time such as \"2024-01-31T09:30:00+01:00[Europe/Paris]\"";
+            default -> "an ISO 8601 timestamp such as \"2024-01-31T09:30:00Z\"";
+        };
+    }
+
+    /** Parses a date and time with any offset. */
+    static Instant parseInstant(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            // Only this parser accepts a time without seconds, and only the other the years at the ends of the range.
+            return OffsetDateTime.parse(text).toInstant();
+        }
+    }
+
+    /** Parses a date and time with an offset and an optional zone, which must agree. */
+    static ZonedDateTime parseZoned(String text) {
+        TemporalAccessor parsed = DateTimeFormatter.ISO_ZONED_DATE_TIME.parse(text);
+        ZonedDateTime time = ZonedDateTime.from(parsed);
+        if (!time.getOffset().equals(ZoneOffset.from(parsed))) {
+            throw Mismatch.invalid(JsonWords.quote(text) + " is ambiguous: the offset of " + time.getZone()
+                    + " at that instant is " + time.getOffset());
+        }
+        return time;
+    }
+
+    /** Throws a {@link Mismatch} if text that did not parse lacks a part of the type, or has a part too many. */
+    static void rejectAmbiguous(Kind kind, String text) {
+        boolean needsOffset = kind != Kind.LOCAL_DATE_TIME && (kind == Kind.EPOCH_MILLIS || kind.isTimeStruct());
+        String withoutZone = text.endsWith("]") ? text.substring(0, Math.max(0, text.indexOf('['))) : text;
+        String reason;
+        if (needsOffset && parses(DateTimeFormatter.ISO_LOCAL_DATE_TIME, withoutZone)) {
+            reason = "is ambiguous: it has no UTC offset";
+        } else if ((needsOffset || kind == Kind.LOCAL_DATE_TIME) && parses(DateTimeFormatter.ISO_LOCAL_DATE, text)) {
+            reason = "is ambiguous: it has no time of day";
+        } else if (kind != Kind.DURATION_MILLIS && parses(DateTimeFormatter.ISO_ZONED_DATE_TIME, text)) {
+            reason = "is ambiguous: the field cannot hold its " + (needsOffset ? "time zone" : "UTC offset");
+        } else if (kind == Kind.DURATION_MILLIS && text.matches("-?P\\d++[YM].*")) {
+            reason = "is ambiguous: months and years have no fixed length";
+        } else {
+            return;
+        }
+        throw Mismatch.invalid(JsonWords.quote(text) + " " + reason + "; write " + describe(kind));
+    }
+
+    private static boolean parses(DateTimeFormatter format, String text) {
+        try {
+            return format.parse(text) != null;
+        } catch (DateTimeException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.wirecord.json.internal;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.io.ByteWriter;
+import dev.wirecord.io.Input;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.type.LongText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Set;
+
+/** A string, the name of an enum constant, or long text, which is bytes on the wire. */
+final class StringForm extends ScalarForm {
+
+    private final boolean isCompact;
+    private final boolean isLongText;
+    private final int lengthWidth;
+    private final Set<String> constants;
+
+    /** Creates a form; unless {@code constants} is empty, codecs reject all other values. */
+    StringForm(ScalarType type, boolean isCompact, Set<String> constants) {
+        super(type);
+        this.isCompact = isCompact;
+        this.isLongText = type == ScalarType.BYTES;
+        this.lengthWidth = isLongText ? Integer.BYTES : Short.BYTES;
+        this.constants = constants;
+    }
+
+    @Override
+    boolean tryEncode(Encoding json) throws IOException {
+        if (!json.is(JsonToken.VALUE_STRING) || (json.isStored && !constants.isEmpty())) {
+            return super.tryEncode(json);
+        }
+        JsonParser parser = json.parser;
+        char[] text = parser.getTextCharacters();
+        int from = parser.getTextOffset();
+        encodeChars(text, from, from + parser.getTextLength(), json);
+        return true;
+    }
+
+    @Override
+    boolean encodeText(String text, Encoding json) {
+        if (json.isStored && !constants.isEmpty() && !constants.contains(text)) {
+            return false;
+        }
+        encodeChars(text.toCharArray(), 0, text.length(), json);
+        return true;
+    }
+
+    private void encodeChars(char[] text, int from, int to, Encoding json) {
+        BodyBuffer out = json.out;
+        int prefix = out.beginLength(isCompact, lengthWidth);
+        int start = out.size();
+        int unpaired = out.putUtf8(text, from, to);
+        int length = out.size() - start;
+        if (unpaired >= 0 && !json.isDropping) {
+            String escape = "\\u" + HexFormat.of().toHexDigits(text[unpaired]);
+            throw Mismatch.of(
+                    "a string with " + escape + ", which is half a surrogate pair", "the other half next to it");
+        }
+        if (length > ByteWriter.MAX_STRING_BYTES && !isLongText && !json.isDropping) {
+            throw Mismatch.of("a string of " + length + " bytes of UTF-8", JsonWords.of(type));
+        }
+        out.endLength(prefix, isCompact, lengthWidth, length);
+    }
+
+    @Override
+    void decode(Decoding bytes) {
+        JsonStrings.append(bytes.out, get(bytes.in));
+    }
+
+    @Override
+    String get(Input in) {
+        if (isLongText) {
+            return LongText.fromWire(in.readByteBuffer(isCompact ? in.readCompactBytesLength() : in.readBytesLength()));
+        }
+        return isCompact ? in.readCompactString() : in.readString();
+    }
+
+    @Override
+    void put(BodyBuffer out, Object value) {
+        byte[] utf8 = ((String) value).getBytes(StandardCharsets.UTF_8);
+        out.putLength(isCompact, lengthWidth, utf8.length);
+        out.put(utf8);
+    }
+
+    @Override
+    String expected() {
+        if (!constants.isEmpty()) {
+            return "the name of a constant: " + String.join(", ", constants);
+        }
+        return isLongText ? "a string" : JsonWords.of(type);
+    }
+}

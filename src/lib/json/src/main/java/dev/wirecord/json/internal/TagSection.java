@@ -1,0 +1,186 @@
+package dev.wirecord.json.internal;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.io.Input;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.schema.ScalarType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The tagged fields of a struct in one version. They are members of the struct's JSON object. */
+final class TagSection {
+
+    /** The member for unknown tagged fields: an object of base64 by tag. Kafka's classes use the same name. */
+    static final String UNKNOWN = "_unknownTaggedFields";
+
+    private static final Pattern TAG = Pattern.compile("0|[1-9][0-9]{0,9}");
+
+    private final boolean exists;
+    private final LogicalType type;
+
+    /** The fields that have a tag in any version, by tag. */
+    private final SortedMap<Integer, Member> known = new TreeMap<>();
+
+    private final Member[] tagged;
+    private final boolean isDeclaredLast;
+
+    /**
+     * Creates the section of a struct.
+     *
+     * @param exists whether the struct is flexible in this version
+     * @param type the logical type of the struct, which matters if it is a sealed interface
+     */
+    TagSection(List<Member> members, boolean exists, LogicalType type) {
+        this.exists = exists;
+        this.type = type;
+        members.stream()
+                .filter(member -> member.field.hasTag())
+                .forEach(member -> known.put(member.field.tag(), member));
+        this.tagged = known.values().stream().filter(Member::isTagged).toArray(Member[]::new);
+        List<Member> wireOrder = Stream.concat(members.stream().filter(Member::isPositional), Stream.of(tagged))
+                .toList();
+        this.isDeclaredLast =
+                wireOrder.equals(members.stream().filter(wireOrder::contains).toList());
+    }
+
+    /** Returns whether the order of the fields on the wire is that of their declaration. */
+    boolean isDeclaredLast() {
+        return isDeclaredLast;
+    }
+
+    boolean mayBeEmpty() {
+        return type.kind() != Kind.UNION;
+    }
+
+    void putEmpty(BodyBuffer out) {
+        if (exists) {
+            out.putInteger(1, 0);
+        }
+    }
+
+    /** Reads the value of the member {@link #UNKNOWN}. */
+    SortedMap<Integer, byte[]> readUnknown(Encoding json) throws IOException {
+        JsonParser parser = json.parser;
+        if (parser.nextToken() != JsonToken.START_OBJECT || !exists) {
+            throw json.mismatch(exists ? "an object of base64 by tag" : "nothing: the version is not flexible")
+                    .in(UNKNOWN);
+        }
+        SortedMap<Integer, byte[]> unknown = new TreeMap<>();
+        for (String name; (name = parser.nextFieldName()) != null; ) {
+            long tag = TAG.matcher(name).matches() ? Long.parseLong(name) : -1;
+            if (tag < 0 || tag > Integer.MAX_VALUE || known.containsKey((int) tag)) {
+                throw Mismatch.of("the tag " + JsonWords.quote(name), "a number that is not the tag of a field")
+                        .in(UNKNOWN);
+            }
+            byte[] data = parser.nextToken() == JsonToken.VALUE_STRING ? BytesForm.parse(parser.getText()) : null;
+            if (data == null || unknown.put((int) tag, data) != null) {
+                throw json.mismatch(JsonWords.of(ScalarType.BYTES)).in(name).in(UNKNOWN);
+            }
+        }
+        return unknown;
+    }
+
+    /** Writes the section. A member is written if its end in {@code values} is positive. */
+    void encode(Encoding json, byte[] values, int[] starts, int[] ends, SortedMap<Integer, byte[]> unknown) {
+        int count = unknown.size();
+        for (Member member : tagged) {
+            count += ends[member.index] > 0 ? 1 : 0;
+        }
+        if (json.isStored && type.kind() == Kind.UNION) {
+            requireOneCase(count, !unknown.isEmpty());
+        }
+        if (!exists) {
+            return;
+        }
+        BodyBuffer out = json.out;
+        out.putVarint(count);
+        // Known tags count up from 0 without gaps, so the unknown ones follow them.
+        for (Member member : tagged) {
+            if (ends[member.index] > 0) {
+                put(out, member.field.tag(), values, starts[member.index], ends[member.index]);
+            }
+        }
+        unknown.forEach((tag, data) -> put(out, tag, data, 0, data.length));
+    }
+
+    private void requireOneCase(int count, boolean hasUnknown) {
+        if (count != 1 || (hasUnknown && type.unknown() == Unknown.REJECTED)) {
+            String cases = Stream.of(tagged).map(member -> member.name).collect(Collectors.joining(", "));
+            throw Mismatch.of(count == 1 ? "an unknown case" : count + " cases", "exactly one of " + cases);
+        }
+    }
+
+    private static void put(BodyBuffer out, int tag, byte[] data, int from, int to) {
+        out.putVarint(tag);
+        out.putVarint(to - from);
+        out.put(data, from, to);
+    }
+
+    int readCount(Input in) {
+        return exists ? in.readTaggedFieldCount() : 0;
+    }
+
+    /**
+     * Appends the tagged fields that do not have their default.
+     *
+     * @param ends where each member belongs in the text, or null if the tagged fields are declared last
+     */
+    void decode(Decoding bytes, int count, int @Nullable [] ends) {
+        Input in = bytes.in;
+        StringBuilder unknown = null;
+        for (int i = 0, tag = -1; i < count; i++) {
+            tag = in.readTag(tag);
+            int end = in.readTaggedFieldEndIndex();
+            Member member = known.get(tag);
+            if (member != null) {
+                decodeKnown(bytes, member, ends);
+                in.requireTaggedFieldEndIndex(tag, end);
+            } else if (bytes.isReadable) {
+                ByteBuffer base64 = Base64.getEncoder().encode(in.readUntilIndex(end));
+                unknown = unknown == null ? new StringBuilder() : unknown.append(',');
+                unknown.append('"').append(tag).append("\":\"");
+                unknown.append(StandardCharsets.US_ASCII.decode(base64)).append('"');
+            } else {
+                in.skipToIndex(end);
+            }
+        }
+        if (unknown != null) {
+            bytes.out.append(",\"" + UNKNOWN + "\":{").append(unknown).append('}');
+        }
+    }
+
+    private static void decodeKnown(Decoding bytes, Member member, int @Nullable [] ends) {
+        if (!member.isTagged()) {
+            throw bytes.in.tagNotInVersion(
+                    member.field.tag(), member.field.tagged().toString());
+        }
+        int offset = bytes.in.offset();
+        if (member.defaultValue.isNext(bytes.in)) {
+            return;
+        }
+        bytes.in.moveTo(offset);
+        StringBuilder out = bytes.out;
+        int start = out.length();
+        member.decode(bytes);
+        if (ends != null) {
+            String text = out.substring(start);
+            out.setLength(start);
+            out.insert(ends[member.index], text);
+            for (int i = member.index; i < ends.length; i++) {
+                ends[i] += text.length();
+            }
+        }
+    }
+}
