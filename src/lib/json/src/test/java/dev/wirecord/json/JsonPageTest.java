@@ -8,12 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.schema.Versions;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of json.md and compares their code and output with the page. */
 class JsonPageTest {
@@ -30,10 +42,16 @@ class JsonPageTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Order(long id, Status status) {}
 
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Invoice(BigDecimal total, LocalDate due, OptionalInt priority, Map<String, String> labels) {}
+
     @Test
-    void examplesPrintWhatThePageShows() {
+    void examplesPrintWhatThePageShows(@TempDir Path schemas) throws IOException {
+        Files.writeString(
+                schemas.resolve("Order.json"),
+                SchemaPrinter.print(CodecRegistry.load().codec(Order.class).schema()));
         StringWriter printed = new StringWriter();
-        runExamples(new PrintWriter(printed));
+        runExamples(new PrintWriter(printed), schemas);
         assertEquals(
                 PAGE.blocks("text").stream().flatMap(String::lines).toList(),
                 printed.toString().lines().toList());
@@ -47,11 +65,22 @@ class JsonPageTest {
         examples.forEach(code -> assertTrue(source.contains(withoutWhitespace(code)), code));
     }
 
-    private static void runExamples(PrintWriter out) {
+    private static void runExamples(PrintWriter out, Path schemas) {
         WirecordJson<Order> json = WirecordJson.of(Order.class);
         out.println(json.toJson(new Order(7, Status.PAID), 0));
         out.println(json.withEnumNames().toJson(new Order(7, Status.PAID), 0));
         out.println(json.fromJson("{\"id\": 8, \"status\": \"NEW\"}", 0));
+        WirecordJson<Invoice> invoices = WirecordJson.of(Invoice.class);
+        Invoice invoice =
+                invoices.fromJson("{\"total\": 19.99, \"due\": \"2024-01-31\", \"labels\": {\"a\": \"b\"}}", 0);
+        out.println(invoices.toJson(invoice, 0));
+        out.println(invoices.withReadableValues().toJson(invoice, 0));
+
+        SchemaJson stored = SchemaJson.of(SchemaFiles.read(schemas.resolve("Order.json")));
+        byte[] value = stored.fromJson("{\"id\": 7, \"status\": \"PAID\"}", Versions.parse("0+"));
+        out.println(HexFormat.of().formatHex(value));
+        out.println(stored.withReadableValues().toJson(value));
+
         try {
             json.fromJson("{\"id\": 8, \"staus\": 0}", 0);
         } catch (WirecordJsonException e) {

@@ -2,6 +2,7 @@ package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.Input;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
@@ -10,6 +11,7 @@ import dev.wirecord.schema.ScalarType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
@@ -80,39 +82,58 @@ final class TagSection {
         SortedMap<Integer, byte[]> unknown = new TreeMap<>();
         for (String name; (name = parser.nextFieldName()) != null; ) {
             long tag = TAG.matcher(name).matches() ? Long.parseLong(name) : -1;
-            if (tag < 0 || tag > Integer.MAX_VALUE || known.containsKey((int) tag)) {
-                throw Mismatch.of("the tag " + JsonWords.quote(name), "a number that is not the tag of a field")
+            if (tag < 0 || tag > Integer.MAX_VALUE) {
+                throw Mismatch.of("the tag " + JsonWords.quote(name), "a number from 0 to " + Integer.MAX_VALUE)
                         .in(UNKNOWN);
             }
             byte[] data = parser.nextToken() == JsonToken.VALUE_STRING ? BytesForm.parse(parser.getText()) : null;
             if (data == null || unknown.put((int) tag, data) != null) {
                 throw json.mismatch(JsonWords.of(ScalarType.BYTES)).in(name).in(UNKNOWN);
             }
+            Member member = known.get((int) tag);
+            if (member != null && !isValue(member, data)) {
+                String expected =
+                        "the bytes of " + member.name + ", which has this tag in versions " + member.field.tagged();
+                throw json.mismatch(expected).in(name).in(UNKNOWN);
+            }
         }
         return unknown;
     }
 
+    // JSON that was written with an earlier schema has the newer fields as unknown tags.
+    private static boolean isValue(Member member, byte[] data) {
+        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE);
+        try {
+            member.form.decode(bytes);
+        } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            return false;
+        }
+        return member.isTagged() && bytes.in.remaining() == 0;
+    }
+
     /** Writes the section. A member is written if its end in {@code values} is positive. */
     void encode(Encoding json, byte[] values, int[] starts, int[] ends, SortedMap<Integer, byte[]> unknown) {
-        int count = unknown.size();
+        SortedMap<Integer, byte[]> fields = new TreeMap<>(unknown);
         for (Member member : tagged) {
-            count += ends[member.index] > 0 ? 1 : 0;
-        }
-        if (json.isStored && type.kind() == Kind.UNION) {
-            requireOneCase(count, !unknown.isEmpty());
-        }
-        if (!exists) {
-            return;
-        }
-        BodyBuffer out = json.out;
-        out.putVarint(count);
-        // Known tags count up from 0 without gaps, so the unknown ones follow them.
-        for (Member member : tagged) {
-            if (ends[member.index] > 0) {
-                put(out, member.field.tag(), values, starts[member.index], ends[member.index]);
+            int end = ends[member.index];
+            if (end != 0 && fields.containsKey(member.field.tag())) {
+                throw Mismatch.invalid("the field is also in " + UNKNOWN).in(member.name);
+            }
+            if (end > 0) {
+                fields.put(member.field.tag(), Arrays.copyOfRange(values, starts[member.index], end));
             }
         }
-        unknown.forEach((tag, data) -> put(out, tag, data, 0, data.length));
+        if (json.isStored && type.kind() == Kind.UNION) {
+            requireOneCase(fields.size(), !known.keySet().containsAll(fields.keySet()));
+        }
+        if (exists) {
+            json.out.putVarint(fields.size());
+            fields.forEach((tag, data) -> {
+                json.out.putVarint(tag);
+                json.out.putVarint(data.length);
+                json.out.put(data);
+            });
+        }
     }
 
     private void requireOneCase(int count, boolean hasUnknown) {
@@ -120,12 +141,6 @@ final class TagSection {
             String cases = Stream.of(tagged).map(member -> member.name).collect(Collectors.joining(", "));
             throw Mismatch.of(count == 1 ? "an unknown case" : count + " cases", "exactly one of " + cases);
         }
-    }
-
-    private static void put(BodyBuffer out, int tag, byte[] data, int from, int to) {
-        out.putVarint(tag);
-        out.putVarint(to - from);
-        out.put(data, from, to);
     }
 
     int readCount(Input in) {

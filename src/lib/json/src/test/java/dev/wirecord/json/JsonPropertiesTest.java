@@ -1,0 +1,130 @@
+package dev.wirecord.json;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.explain.ValueReader;
+import dev.wirecord.json.internal.JsonTexts;
+import dev.wirecord.json.internal.JsonWriter;
+import dev.wirecord.json.internal.VisibleText;
+import dev.wirecord.support.Seeds;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the converters against the generated codec and against Jackson's trees, on seeded random values. */
+class JsonPropertiesTest {
+
+    private static final int VALUES = Seeds.count(150);
+
+    private final MessageCodec<Everything> codec = EverythingCodec.INSTANCE;
+    private final WirecordJson<Everything> typed = WirecordJson.of(codec);
+    private final SchemaJson bySchema = SchemaJson.of(codec.schema());
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void everyStyleReadsBackToEqualBytes(int version) {
+        for (int seed = 0; seed < VALUES; seed++) {
+            Everything value = Everything.random(new Random(seed));
+            byte[] stored = codec.encodeWithVersion(value, version);
+            String readable = typed.withReadableValues().toJson(value, version);
+
+            assertEquals(readable, bySchema.withReadableValues().toJson(stored));
+            assertFalse(readable.matches(".*\"(scale|seconds|key|value)\":.*"), readable);
+            for (String json : List.of(
+                    readable,
+                    typed.toJson(value, version),
+                    bySchema.withEnumNames().toJson(stored))) {
+                assertEquals(value, typed.fromJson(json, version), json);
+                assertArrayEquals(stored, bySchema.fromJson(json, version), json);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theOrderOfMembersAndSetElementsDoesNotChangeTheBytes(int version) {
+        for (int seed = 0; seed < VALUES; seed++) {
+            Random random = new Random(seed);
+            byte[] stored = codec.encodeWithVersion(Everything.random(random), version);
+            SchemaJson json = random.nextBoolean() ? bySchema : bySchema.withReadableValues();
+
+            String shuffled = JsonTexts.print(shuffle(JsonTexts.parse(json.toJson(stored)), random));
+
+            assertArrayEquals(stored, json.fromJson(shuffled, version), shuffled);
+        }
+    }
+
+    @Test
+    void theDefaultOutputIsWhatJacksonPrintsForTheWireValues() {
+        JsonWriter trees = new JsonWriter(codec.schema(), 1, /* recordsAsSize= */ false, /* enumNames= */ false);
+        for (int seed = 0; seed < VALUES; seed++) {
+            Everything value = Everything.random(new Random(seed));
+            JsonNode tree = trees.write(ValueReader.read(
+                    codec.schema(), 1, ByteBuffer.wrap(codec.at(1).encode(value))));
+
+            assertEquals(VisibleText.ofJson(tree.toString()), typed.toJson(value, 1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void damagedBytesAreRejectedOrConvertedLikeTheCodecDoes(int version) {
+        SchemaJson readable = bySchema.withReadableValues();
+        int rejected = 0;
+        for (int seed = 0; seed < VALUES * 4; seed++) {
+            Random random = new Random(seed);
+            byte[] stored = codec.encodeWithVersion(Everything.random(random), version);
+            byte[] damaged = Arrays.copyOf(stored, seed % 8 == 0 ? random.nextInt(3, stored.length) : stored.length);
+            damaged[random.nextInt(2, damaged.length)] = (byte) random.nextInt();
+            Optional<Everything> decoded = unlessRejected(() -> codec.decodeWithVersion(damaged));
+
+            Optional<byte[]> rewritten = unlessRejected(() -> readable.fromJson(readable.toJson(damaged), version));
+
+            assertEquals(decoded, rewritten.map(codec::decodeWithVersion), "seed " + seed);
+            rejected += decoded.isEmpty() ? 1 : 0;
+        }
+        assertTrue(rejected > VALUES / 2 && rejected < VALUES * 3.5, rejected + " rejected");
+    }
+
+    private static <T> Optional<T> unlessRejected(Supplier<T> conversion) {
+        try {
+            return Optional.of(conversion.get());
+        } catch (MalformedMessageException | WirecordJsonException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static JsonNode shuffle(JsonNode json, Random random) {
+        if (json.isObject()) {
+            List<Map.Entry<String, JsonNode>> members = new ArrayList<>(json.properties());
+            Collections.shuffle(members, random);
+            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            for (Map.Entry<String, JsonNode> member : members) {
+                boolean isList = member.getKey().equals("holidays");
+                object.set(member.getKey(), isList ? member.getValue() : shuffle(member.getValue(), random));
+            }
+            return object;
+        }
+        List<JsonNode> elements = new ArrayList<>();
+        json.forEach(element -> elements.add(shuffle(element, random)));
+        Collections.shuffle(elements, random);
+        return json.isArray() ? JsonNodeFactory.instance.arrayNode().addAll(elements) : json;
+    }
+}
