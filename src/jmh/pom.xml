@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-jmh</artifactId>
   <name>Wirecord benchmarks</name>
-  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE and codecs written by hand. Never shipped.</description>
+  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson and codecs written by hand. Never shipped.</description>
 
   <properties>
     <avro.version>1.12.2</avro.version>
@@ -54,6 +54,20 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-serde</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

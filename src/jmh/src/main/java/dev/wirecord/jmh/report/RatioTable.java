@@ -45,7 +45,7 @@ public final class RatioTable {
         BARE("Bare"),
         /** Ours including the construction of the record, as the baseline for libraries that build their own objects. */
         REBUILT("Rebuilt"),
-        /** Ours on a smaller input, where both sides report their time per unit of input. */
+        /** Another library, or ours on a smaller input, where both sides report their time per unit of input. */
         BASELINE("Baseline"),
         /** The generated codec, as the baseline for code that avoids decoding. */
         TYPED("Typed");

@@ -1,13 +1,17 @@
 package dev.wirecord.jmh.value;
 
 import dev.wirecord.jmh.message.Draw;
+import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.LongStream;
 
 /** Generates random topic values. Every instance for the same shape generates the same sequence. */
@@ -72,6 +76,20 @@ public final class Values {
         }
         Optional<String> note = random.nextBoolean() ? Optional.of(text(20)) : Optional.empty();
         return new Rich(id(), anyOf(List.of(Rich.Status.values())), Instant.ofEpochMilli(now()), note, labels);
+    }
+
+    Invoice invoice() {
+        Map<String, BigDecimal> prices = new HashMap<>();
+        for (int remaining = random.nextInt(1, 6); remaining > 0; remaining--) {
+            prices.put(word(), BigDecimal.valueOf(random.nextInt(99_999), 2));
+        }
+        return new Invoice(
+                new UUID(random.nextLong(), random.nextLong()),
+                Instant.ofEpochMilli(now()),
+                LocalDate.ofEpochDay(random.nextInt(20_000, 21_000)),
+                random.nextBoolean() ? OptionalInt.of(random.nextInt(5)) : OptionalInt.empty(),
+                prices.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add),
+                prices);
     }
 
     private long id() {
