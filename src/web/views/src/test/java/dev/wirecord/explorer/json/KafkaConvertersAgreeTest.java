@@ -8,7 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.JsonStyle;
+import dev.wirecord.json.internal.MessageForms;
+import dev.wirecord.json.internal.VisibleText;
 import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
 import dev.wirecord.schema.ArrayType;
@@ -34,6 +38,7 @@ class KafkaConvertersAgreeTest {
     private static final int MESSAGE_VERSIONS = 744;
     private static final int INSTANCES = Seeds.count(40);
     private static final int CHANGES = Seeds.count(60);
+    private static final int STREAMED = 3;
 
     private interface Check {
         void of(RecordMessage<?> message, KafkaJson kafka, int version);
@@ -102,6 +107,27 @@ class KafkaConvertersAgreeTest {
         });
 
         assertEquals(MESSAGE_VERSIONS * INSTANCES, same.get());
+    }
+
+    /** The library streams, and the command builds the trees that the other tests compare with Kafka's. */
+    @Test
+    void streamedJsonIsTheTextOfTheTree() {
+        forEachVersion((message, kafka, version) -> {
+            MessageForms forms = new MessageForms(message.schema());
+            JsonEncoder encoder = new JsonEncoder(message.schema(), version);
+            JsonDecoder names = new JsonDecoder(message.schema(), version, RecordsForm.BASE64, NumbersForm.NAME);
+            for (int seed = 0; seed < STREAMED; seed++) {
+                byte[] body = draw(message, version, seed);
+                String tree = VisibleText.ofJson(names.decode(body).toString());
+                assertEquals(tree, new BodyDecoder(forms, JsonStyle.ENUM_NAMES).decode(body, version));
+
+                String readable = new BodyDecoder(forms, JsonStyle.READABLE).decode(body, version);
+                // JSON does not keep the payload of a NaN.
+                if (!readable.contains("\"NaN\"")) {
+                    assertArrayEquals(body, encoder.encode(JsonTexts.parse(readable)), readable);
+                }
+            }
+        });
     }
 
     @Test
