@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.json.WirecordJson;
 import java.io.IOException;
 import java.util.Arrays;
@@ -41,13 +42,22 @@ public final class JsonFormat {
 
     /** Creates the format of {@link WirecordJson}. */
     public static JsonFormat wirecord(JsonShape shape) throws IOException {
-        Record[] values = values(shape);
-        return wirecord(values, values[0].getClass(), shape.isReadable);
+        MessageCodec<? extends Record> codec = switch (shape) {
+            case TICK -> TickCodec.INSTANCE;
+            case CLICK -> ClickCodec.INSTANCE;
+            case ORDER -> OrderCodec.INSTANCE;
+            case SERIES -> SeriesCodec.INSTANCE;
+            case RICH, RICH_READABLE -> RichCodec.INSTANCE;
+            case INVOICE_READABLE -> InvoiceCodec.INSTANCE;
+            case ASCII, CYRILLIC -> ArticleCodec.INSTANCE;
+        };
+        return wirecord(values(shape), codec, shape.isReadable);
     }
 
-    private static <T extends Record> JsonFormat wirecord(Record[] values, Class<T> type, boolean isReadable)
+    private static <T extends Record> JsonFormat wirecord(Record[] values, MessageCodec<T> codec, boolean isReadable)
             throws IOException {
-        WirecordJson<T> json = isReadable ? WirecordJson.of(type).withReadableValues() : WirecordJson.of(type);
+        WirecordJson<T> json = isReadable ? WirecordJson.of(codec).withReadableValues() : WirecordJson.of(codec);
+        Class<T> type = codec.recordType();
         return new JsonFormat(values, value -> json.toJson(type.cast(value), 0), text -> json.fromJson(text, 0));
     }
 
