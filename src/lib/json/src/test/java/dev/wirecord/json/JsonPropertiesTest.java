@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explain.ValueReader;
@@ -15,7 +17,9 @@ import dev.wirecord.json.internal.JsonTexts;
 import dev.wirecord.json.internal.JsonWriter;
 import dev.wirecord.json.internal.VisibleText;
 import dev.wirecord.support.Seeds;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,6 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonPropertiesTest {
 
     private static final int VALUES = Seeds.count(150);
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Entry(BigDecimal amount, Instant at) {}
 
     private final MessageCodec<Everything> codec = EverythingCodec.INSTANCE;
     private final WirecordJson<Everything> typed = WirecordJson.of(codec);
@@ -101,6 +108,22 @@ class JsonPropertiesTest {
             rejected += decoded.isEmpty() ? 1 : 0;
         }
         assertTrue(rejected > VALUES / 2 && rejected < VALUES * 3.5, rejected + " rejected");
+    }
+
+    @Test
+    void decimalsAndInstantsHaveTheTextOfTheJdk() {
+        WirecordJson<Entry> json = WirecordJson.of(Entry.class).withReadableValues();
+        Random random = new Random(1);
+        for (int i = 0; i < VALUES * 20; i++) {
+            long number = random.nextLong() >> random.nextInt(Long.SIZE);
+            Entry entry = new Entry(
+                    BigDecimal.valueOf(number, random.nextInt(20)),
+                    Instant.ofEpochMilli(random.nextBoolean() ? number : number / 60_000 * 60_000));
+
+            String text = "{\"amount\":" + entry.amount().toPlainString() + ",\"at\":\"" + entry.at() + "\"}";
+            assertEquals(text, json.toJson(entry, 0));
+            assertEquals(entry, json.fromJson(text, 0));
+        }
     }
 
     private static <T> Optional<T> unlessRejected(Supplier<T> conversion) {

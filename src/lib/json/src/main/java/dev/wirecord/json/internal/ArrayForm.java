@@ -76,7 +76,7 @@ final class ArrayForm extends Form {
     @Override
     void decode(Decoding bytes) {
         int count = readLength(bytes.in);
-        StringBuilder out = bytes.out.append('[');
+        JsonBuffer out = bytes.out.append('[');
         for (int i = 0; i < count; i++) {
             if (i > 0) {
                 out.append(',');

@@ -15,6 +15,11 @@ public final class BodyDecoder {
     static final ReadLimits NO_COUNT_LIMITS =
             ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
+    private static final int MAX_RETAINED_CHARS = 16 * 1024;
+
+    // No user code runs during a conversion, so a thread never needs two.
+    private static final ThreadLocal<char[]> BUFFERS = ThreadLocal.withInitial(() -> new char[256]);
+
     private final MessageForms forms;
     private final JsonStyle style;
 
@@ -50,7 +55,8 @@ public final class BodyDecoder {
 
     private String decode(byte[] bytes, int offset, int version, ReadLimits limits) {
         StructForm body = forms.body(version);
-        Decoding decoding = new Decoding(bytes, limits, style);
+        char[] buffer = BUFFERS.get();
+        Decoding decoding = new Decoding(bytes, limits, style, buffer);
         decoding.in.moveTo(offset);
         try {
             body.decode(decoding);
@@ -58,7 +64,11 @@ public final class BodyDecoder {
         } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw diagnose(bytes, offset, version, e);
         }
-        return decoding.out.toString();
+        char[] grown = decoding.out.chars;
+        if (grown.length > buffer.length && grown.length <= MAX_RETAINED_CHARS) {
+            BUFFERS.set(grown);
+        }
+        return decoding.out.cut(0);
     }
 
     /** Reads the bytes again with a slower reader that knows the field and the exact offset. */

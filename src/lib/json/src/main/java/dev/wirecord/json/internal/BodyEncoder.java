@@ -18,8 +18,6 @@ import java.util.Set;
  */
 public final class BodyEncoder {
 
-    private static final int INITIAL_CAPACITY = 256;
-
     private final MessageForms forms;
     private final MissingFields missing;
 
@@ -86,7 +84,7 @@ public final class BodyEncoder {
 
     private Body attempt(JsonSource json, int version, boolean isStored) {
         StructForm body = forms.body(version);
-        BodyBuffer out = new BodyBuffer(INITIAL_CAPACITY);
+        BodyBuffer out = new BodyBuffer(json.sizeHint);
         if (isStored) {
             out.putInteger(Short.BYTES, version);
         }

@@ -26,7 +26,7 @@ final class BooleanForm extends ScalarForm {
 
     @Override
     void decode(Decoding bytes) {
-        bytes.out.append(bytes.in.readBoolean());
+        bytes.out.append(bytes.in.readBoolean() ? "true" : "false");
     }
 
     @Override

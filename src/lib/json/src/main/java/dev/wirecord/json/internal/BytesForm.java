@@ -63,7 +63,11 @@ final class BytesForm extends ScalarForm {
     }
 
     private byte[] read(Input in) {
-        return in.readByteArray(isCompact ? in.readCompactBytesLength() : in.readBytesLength());
+        return in.readByteArray(readLength(in));
+    }
+
+    int readLength(Input in) {
+        return isCompact ? in.readCompactBytesLength() : in.readBytesLength();
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class CompositeForm<V> extends Form {
 
-    private final StructForm struct;
+    final StructForm struct;
     private final List<ScalarForm> parts;
 
     CompositeForm(StructForm struct, List<ScalarForm> parts) {
@@ -80,7 +80,7 @@ abstract class CompositeForm<V> extends Form {
     }
 
     @Override
-    final void decode(Decoding bytes) {
+    void decode(Decoding bytes) {
         if (bytes.isReadable) {
             int offset = bytes.in.offset();
             List<Object> values = read(bytes.in);

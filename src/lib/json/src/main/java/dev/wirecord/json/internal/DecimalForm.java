@@ -3,6 +3,7 @@ package dev.wirecord.json.internal;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.wirecord.codec.Conversions;
+import dev.wirecord.io.Input;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -22,8 +23,11 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
     // A higher scale is written as an exponent, so that a few bytes cannot become thousands of zeros.
     private static final int MAX_PLAIN_SCALE = 64;
 
+    private final BytesForm unscaled;
+
     DecimalForm(StructForm struct, List<ScalarForm> parts) {
         super(struct, parts);
+        this.unscaled = (BytesForm) parts.get(1);
     }
 
     @Override
@@ -36,6 +40,42 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    @Override
+    void decode(Decoding bytes) {
+        int offset = bytes.in.offset();
+        if (!bytes.isReadable || !decodeSmall(bytes)) {
+            bytes.in.moveTo(offset);
+            super.decode(bytes);
+        }
+    }
+
+    /** Appends a usual amount without creating a {@code BigDecimal}, and returns false for any other. */
+    private boolean decodeSmall(Decoding bytes) {
+        Input in = bytes.in;
+        int scale = in.readInt32();
+        int length = unscaled.readLength(in);
+        if (scale < 0 || scale > MAX_PLAIN_SCALE || length == 0 || length >= Long.BYTES) {
+            return false;
+        }
+        long value = in.readInt8();
+        for (int i = 1; i < length; i++) {
+            value = (value << Byte.SIZE) | (in.readInt8() & 0xff);
+        }
+        int bitLength = Long.SIZE - Long.numberOfLeadingZeros(value < 0 ? ~value : value);
+        if (value == 0 || length != bitLength / Byte.SIZE + 1 || !struct.readEmptyTags(in)) {
+            return false;
+        }
+        JsonBuffer out = value < 0 ? bytes.out.append('-') : bytes.out;
+        int start = out.length;
+        int digits = out.append(Math.abs(value)).length - start;
+        if (scale >= digits) {
+            out.insert(start, "0." + "0".repeat(scale - digits));
+        } else if (scale > 0) {
+            out.insert(out.length - scale, ".");
+        }
+        return true;
     }
 
     @Override

@@ -8,16 +8,17 @@ import dev.wirecord.io.ReadProfile;
 final class Decoding {
 
     final Input in;
-    final StringBuilder out;
+    final JsonBuffer out;
     final boolean enumNames;
     final boolean isReadable;
 
-    private final byte[] bytes;
+    /** The array of the input, whose indexes are its offsets. */
+    final byte[] array;
 
-    Decoding(byte[] bytes, ReadLimits limits, JsonStyle style) {
-        this.bytes = bytes;
+    Decoding(byte[] bytes, ReadLimits limits, JsonStyle style, char[] buffer) {
+        this.array = bytes;
         this.in = Input.of(bytes, ReadProfile.STRICT, limits);
-        this.out = new StringBuilder(64 + bytes.length + Math.min(bytes.length, 4096));
+        this.out = new JsonBuffer(buffer);
         this.enumNames = style != JsonStyle.WIRE;
         this.isReadable = style == JsonStyle.READABLE;
     }
@@ -26,7 +27,7 @@ final class Decoding {
     boolean skip(byte[] expected) {
         int start = in.offset();
         for (int i = 0; i < expected.length; i++) {
-            if (bytes[start + i] != expected[i]) {
+            if (array[start + i] != expected[i]) {
                 return false;
             }
         }
@@ -41,10 +42,10 @@ final class Decoding {
 
     /** Turns the comma before the first of the members after {@code start} into a brace, and closes the object. */
     void closeObject(int start) {
-        if (out.length() == start) {
+        if (out.length == start) {
             out.append('{');
         } else {
-            out.setCharAt(start, '{');
+            out.chars[start] = '{';
         }
         out.append('}');
     }

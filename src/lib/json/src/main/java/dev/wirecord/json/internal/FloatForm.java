@@ -71,7 +71,7 @@ final class FloatForm extends ScalarForm {
                 return;
             }
         }
-        bytes.out.append(value);
+        bytes.out.append(Double.toString(value));
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.wirecord.json.internal;
 import dev.wirecord.logical.LogicalType.Kind;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -10,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.TemporalAccessor;
 
-/** Parses ISO 8601 text, and explains why text that looks like a time does not fit a field. */
+/** Parses and formats ISO 8601 text, and explains why text that looks like a time does not fit a field. */
 final class IsoTimes {
 
     private IsoTimes() {}
@@ -30,11 +32,60 @@ final class IsoTimes {
     /** Parses a date and time with any offset. */
     static Instant parseInstant(String text) {
         try {
+            if (matches(text, "0000-00-00T00:00:00.000Z") || matches(text, "0000-00-00T00:00:00Z")) {
+                return parseUtc(text);
+            }
+        } catch (DateTimeException e) {
+            // The JDK also accepts 24:00 and leap seconds.
+        }
+        try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
             // Only this parser accepts a time without seconds, and only the other the years at the ends of the range.
             return OffsetDateTime.parse(text).toInstant();
         }
+    }
+
+    // The JDK's general parser would take most of the time of a small value.
+    private static Instant parseUtc(String text) {
+        int millis = text.charAt(19) == '.' ? number(text, 20, 23) : 0;
+        return parseDatePart(text)
+                .atTime(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19), millis * 1_000_000)
+                .toInstant(ZoneOffset.UTC);
+    }
+
+    static LocalDate parseDate(String text) {
+        return matches(text, "0000-00-00") ? parseDatePart(text) : LocalDate.parse(text);
+    }
+
+    private static LocalDate parseDatePart(String text) {
+        return LocalDate.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10));
+    }
+
+    /** Returns whether the text has the layout, in which 0 stands for any digit. */
+    private static boolean matches(String text, String layout) {
+        if (text.length() != layout.length()) {
+            return false;
+        }
+        for (int i = 0; i < layout.length(); i++) {
+            char c = text.charAt(i);
+            if (layout.charAt(i) == '0' ? c < '0' || c > '9' : c != layout.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int number(String text, int from, int to) {
+        return Integer.parseInt(text, from, to, 10);
+    }
+
+    /** Formats as {@link Instant#toString} does, but without the JDK's slower general formatter. */
+    static String formatMillis(long epochMillis) {
+        int millis = Math.floorMod(epochMillis, 1000);
+        LocalDateTime time =
+                LocalDateTime.ofEpochSecond(Math.floorDiv(epochMillis, 1000), millis * 1_000_000, ZoneOffset.UTC);
+        return time + (epochMillis % 60_000 == 0 ? ":00Z" : "Z");
     }
 
     /** Parses a date and time with an offset and an optional zone, which must agree. */

@@ -10,17 +10,21 @@ public final class JsonSource {
     private final Supplier<JsonParser> parser;
     private final Supplier<JsonNode> tree;
 
-    private JsonSource(Supplier<JsonParser> parser, Supplier<JsonNode> tree) {
+    /** An estimate of the encoded size. */
+    final int sizeHint;
+
+    private JsonSource(Supplier<JsonParser> parser, Supplier<JsonNode> tree, int sizeHint) {
+        this.sizeHint = sizeHint;
         this.parser = parser;
         this.tree = tree;
     }
 
     public static JsonSource of(String text) {
-        return new JsonSource(() -> JsonTexts.tokens(text), () -> JsonTexts.parse(text));
+        return new JsonSource(() -> JsonTexts.tokens(text), () -> JsonTexts.parse(text), text.length());
     }
 
     public static JsonSource of(JsonNode tree) {
-        return new JsonSource(tree::traverse, () -> tree);
+        return new JsonSource(tree::traverse, () -> tree, 256);
     }
 
     JsonParser parser() {

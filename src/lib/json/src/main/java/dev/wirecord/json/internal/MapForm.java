@@ -2,6 +2,7 @@ package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,29 +52,28 @@ final class MapForm extends Form {
     @Override
     void decode(Decoding bytes) {
         int offset = bytes.in.offset();
-        int start = bytes.out.length();
+        int start = bytes.out.length;
         if (!bytes.isReadable || !decodeObject(bytes)) {
             bytes.in.moveTo(offset);
-            bytes.out.setLength(start);
+            bytes.out.length = start;
             entries.decode(bytes);
         }
     }
 
     /** Returns false if an object cannot hold the entries, because of duplicate keys or tagged fields. */
     private boolean decodeObject(Decoding bytes) {
-        StringBuilder out = bytes.out;
-        int start = out.length();
-        int count = entries.readLength(bytes.in);
-        Set<String> names = new HashSet<>();
-        for (int i = 0; i < count; i++) {
-            int name = out.append(',').length();
+        JsonBuffer out = bytes.out;
+        int start = out.length;
+        // The start and the end of each key in the text.
+        int[] keys = new int[2 * entries.readLength(bytes.in)];
+        for (int i = 0; i < keys.length; i += 2) {
+            int name = out.append(',').length;
             key.decode(bytes);
-            if (out.charAt(name) != '"') {
-                out.insert(name, '"').append('"');
+            if (out.chars[name] != '"') {
+                out.append('"').insert(name, "\"");
             }
-            if (count > 1 && !names.add(out.substring(name))) {
-                return false;
-            }
+            keys[i] = name + 1;
+            keys[i + 1] = out.length - 1;
             out.append(':');
             value.decode(bytes);
             if (!entry.readEmptyTags(bytes.in)) {
@@ -81,6 +81,26 @@ final class MapForm extends Form {
             }
         }
         bytes.closeObject(start);
+        return isAscending(out.chars, keys) || isDistinct(out, keys);
+    }
+
+    // Codecs sort the keys, so most strings need no hashing.
+    private static boolean isAscending(char[] text, int[] keys) {
+        for (int i = 2; i < keys.length; i += 2) {
+            if (Arrays.compare(text, keys[i - 2], keys[i - 1], text, keys[i], keys[i + 1]) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isDistinct(JsonBuffer text, int[] keys) {
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < keys.length; i += 2) {
+            if (!names.add(text.substring(keys[i], keys[i + 1]))) {
+                return false;
+            }
+        }
         return true;
     }
 

@@ -20,7 +20,7 @@ final class Member {
     final int index;
 
     /** The text before the value, starting with a comma. */
-    private final String label;
+    private final char[] label;
 
     private final boolean isPositional;
     private final boolean isTagged;
@@ -37,9 +37,9 @@ final class Member {
         this.form = form;
         this.defaultValue = defaultValue;
         this.index = index;
-        StringBuilder text = new StringBuilder(",");
+        JsonBuffer text = new JsonBuffer(new char[0]).append(',');
         JsonStrings.append(text, name);
-        this.label = text.append(':').toString();
+        this.label = text.append(':').cut(0).toCharArray();
         this.isPositional = field.isPositional(version);
         this.isTagged = field.isTagged(version);
         this.omission = omission(message, version, field);

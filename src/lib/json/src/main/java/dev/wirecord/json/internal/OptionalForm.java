@@ -28,13 +28,13 @@ final class OptionalForm extends Form {
     void decode(Decoding bytes) {
         if (bytes.isReadable) {
             int offset = bytes.in.offset();
-            int length = bytes.out.length();
+            int length = bytes.out.length;
             value.decode(bytes);
             if (struct.readEmptyTags(bytes.in)) {
                 return;
             }
             bytes.in.moveTo(offset);
-            bytes.out.setLength(length);
+            bytes.out.length = length;
         }
         struct.decode(bytes);
     }

@@ -68,7 +68,15 @@ final class StringForm extends ScalarForm {
 
     @Override
     void decode(Decoding bytes) {
-        JsonStrings.append(bytes.out, get(bytes.in));
+        Input in = bytes.in;
+        int start = in.offset();
+        int length = isCompact ? in.readUnsignedVarint() - 1 : isLongText ? in.readInt32() : in.readInt16();
+        if (length < 0
+                || length > (isLongText ? in.remaining() : Math.min(in.remaining(), ByteWriter.MAX_STRING_BYTES))
+                || !JsonStrings.tryAppend(bytes.out, bytes.array, in.take(length), length)) {
+            in.moveTo(start);
+            JsonStrings.append(bytes.out, get(in));
+        }
     }
 
     @Override

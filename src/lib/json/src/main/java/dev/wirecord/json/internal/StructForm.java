@@ -119,8 +119,7 @@ final class StructForm extends Form {
 
     @Override
     void decode(Decoding bytes) {
-        StringBuilder out = bytes.out;
-        int start = out.length();
+        int start = bytes.out.length;
         int[] ends = null;
         if (tags.isDeclaredLast()) {
             for (Member member : positional) {
@@ -143,7 +142,7 @@ final class StructForm extends Form {
             if (member.isPositional()) {
                 member.decode(bytes);
             }
-            ends[member.index] = bytes.out.length();
+            ends[member.index] = bytes.out.length;
         }
         return ends;
     }

@@ -102,7 +102,7 @@ final class TagSection {
 
     // JSON that was written with an earlier schema has the newer fields as unknown tags.
     private static boolean isValue(Member member, byte[] data) {
-        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE);
+        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE, new char[0]);
         try {
             member.form.decode(bytes);
         } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
@@ -172,7 +172,10 @@ final class TagSection {
             }
         }
         if (unknown != null) {
-            bytes.out.append(",\"" + UNKNOWN + "\":{").append(unknown).append('}');
+            bytes.out
+                    .append(",\"" + UNKNOWN + "\":{")
+                    .append(unknown.toString())
+                    .append('}');
         }
     }
 
@@ -186,12 +189,11 @@ final class TagSection {
             return;
         }
         bytes.in.moveTo(offset);
-        StringBuilder out = bytes.out;
-        int start = out.length();
+        JsonBuffer out = bytes.out;
+        int start = out.length;
         member.decode(bytes);
         if (ends != null) {
-            String text = out.substring(start);
-            out.setLength(start);
+            String text = out.cut(start);
             out.insert(ends[member.index], text);
             for (int i = member.index; i < ends.length; i++) {
                 ends[i] += text.length();

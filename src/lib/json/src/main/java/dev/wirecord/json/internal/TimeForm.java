@@ -71,7 +71,7 @@ final class TimeForm extends IntegerForm {
                 requireWholeMillis(duration.toNanosPart(), text);
                 yield duration.toMillis();
             }
-            case EPOCH_DAYS -> LocalDate.parse(text).toEpochDay();
+            case EPOCH_DAYS -> IsoTimes.parseDate(text).toEpochDay();
             default -> LocalTime.parse(text).toNanoOfDay();
         };
     }
@@ -105,7 +105,7 @@ final class TimeForm extends IntegerForm {
 
     private String format(long value) {
         return switch (kind) {
-            case EPOCH_MILLIS -> Instant.ofEpochMilli(value).toString();
+            case EPOCH_MILLIS -> IsoTimes.formatMillis(value);
             case DURATION_MILLIS -> Duration.ofMillis(value).toString();
             case EPOCH_DAYS -> LocalDate.ofEpochDay(value).toString();
             default -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(value));
