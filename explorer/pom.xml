@@ -78,6 +78,12 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Tests compile a project with custom messages. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Kafka as a yardstick. -->
     <dependency>
       <groupId>dev.wirecord</groupId>

@@ -81,6 +81,16 @@ public record MessageNode(
         return children.isEmpty() ? size : children.get(0).offset() - offset;
     }
 
+    /**
+     * Returns the Java value that this part of a custom message encodes, as text for people: a decimal such as {@code
+     * 19.99}, a time or duration in ISO 8601, a {@code float}, the value of an optional or {@code null}, a map entry as
+     * {@code key: value}, or the name of a sealed interface's case. The result is empty for other parts, and for wire
+     * values that are invalid for their type.
+     */
+    public Optional<String> readableValue() {
+        return ReadableValues.of(this);
+    }
+
     /** The first child of that kind. */
     public Optional<MessageNode> child(NodeKind childKind) {
         return children.stream().filter(child -> child.kind == childKind).findFirst();

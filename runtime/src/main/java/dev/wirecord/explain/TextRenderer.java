@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 public final class TextRenderer {
 
     private static final int LONGEST_NOTE = 78;
+    private static final int LONGEST_VALUE = 72;
     private static final String ELLIPSIS = "...";
     private static final String GAP = "  ";
     private static final Pattern SPACES = Pattern.compile("\\s+");
@@ -58,7 +59,10 @@ public final class TextRenderer {
     }
 
     private void add(MessageNode node, String branch, String indent, boolean decompressed) {
-        String value = node.text().isEmpty() ? "" : "= " + node.text();
+        String text = node.readableValue()
+                .map(readable -> withReadable(node, readable))
+                .orElse(node.text());
+        String value = text.isEmpty() ? "" : "= " + text;
         String place = place(node.offset(), node.size(), decompressed);
         List<String> columns = List.of(branch + node.name(), node.type(), value, place, note(node));
         lines.add(new Line(node, decompressed, branch, columns));
@@ -71,6 +75,17 @@ public final class TextRenderer {
             boolean last = i == children.size() - 1;
             add(children.get(i), indent + "+-- ", indent + (last ? "    " : "|   "), decompressed);
         }
+    }
+
+    /** Puts the Java value after a scalar's wire value, as for enums, and before a struct's null marker. */
+    private static String withReadable(MessageNode node, String readable) {
+        String shown = width(readable) > LONGEST_VALUE
+                ? readable.substring(0, readable.offsetByCodePoints(0, LONGEST_VALUE)) + ELLIPSIS
+                : readable;
+        if (node.text().isEmpty() || node.text().equals(shown)) {
+            return shown;
+        }
+        return node.children().isEmpty() ? node.text() + " (" + shown + ")" : shown + ", " + node.text();
     }
 
     /** The children, with one node for each run of records that are too many. Those with an error in them never are. */

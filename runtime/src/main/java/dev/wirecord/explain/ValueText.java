@@ -51,7 +51,7 @@ final class ValueText {
         return prefix == LengthPrefix.NONE ? "" : " (" + prefix.describe(raw) + ")";
     }
 
-    private static String plain(Object value, NodeKind kind) {
+    static String plain(Object value, NodeKind kind) {
         if (value instanceof String string) {
             return quoted(string);
         }

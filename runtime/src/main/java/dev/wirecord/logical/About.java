@@ -44,6 +44,12 @@ public final class About {
         return Marker.indexIn(about) < 0 ? about : parse(about).description();
     }
 
+    /** Returns the field's documentation without the marker. */
+    public static String documentation(FieldSchema field) {
+        int marker = Marker.indexIn(field.about());
+        return marker < 0 ? field.about() : field.about().substring(0, marker).strip();
+    }
+
     static LogicalType typeOf(FieldSchema field) {
         String about = field.about();
         LogicalType type = Marker.indexIn(about) >= 0 || Sentences.mayEnd(about)

@@ -3,15 +3,19 @@ package dev.wirecord.explorer.send;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.FieldPaths;
+import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.NamedNumbers;
 import dev.wirecord.explorer.text.VisibleText;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldHints;
+import dev.wirecord.type.LongText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Takes from an explained message what it says, and leaves out how it says it. */
@@ -64,11 +68,57 @@ final class AnswerParts {
         if (nested.isPresent()) {
             return Part.struct(name, new AnswerParts(numbers, nested.get().name()).of(nested.get()));
         }
+        Optional<Part> javaValue = node.schema() == null ? Optional.empty() : javaValue(name, node);
+        if (javaValue.isPresent()) {
+            return javaValue.get();
+        }
         if (node.kind() == NodeKind.ARRAY && node.value() != null) {
             return Part.list(
                     name, node.children().stream().map(each -> part("", each)).toList());
         }
-        return node.children().isEmpty() ? scalar(name, node) : Part.struct(name, of(node));
+        boolean isStruct =
+                node.value() instanceof FieldValues || !node.children().isEmpty();
+        return isStruct ? Part.struct(name, of(node)) : scalar(name, node);
+    }
+
+    /** Returns the part for a field with a Java type; empty if its wire values are to be shown. */
+    private Optional<Part> javaValue(String name, MessageNode node) {
+        return switch (LogicalType.of(node.schema()).kind()) {
+            // The wire form of a sealed interface already is its case.
+            case UNION -> Optional.empty();
+            case OPTIONAL -> hasOnlyFields(node, 1) ? Optional.of(part(name, field(node, 0))) : Optional.empty();
+            case MAP -> map(name, node);
+            case TEXT ->
+                node.value() instanceof ByteBuffer bytes
+                        ? Optional.of(Part.value(name, ScalarText.of(LongText.fromWire(bytes))))
+                        : Optional.empty();
+            default -> node.readableValue().map(text -> Part.value(name, text));
+        };
+    }
+
+    private Optional<Part> map(String name, MessageNode node) {
+        if (!(node.value() instanceof List<?>)
+                || !node.children().stream().allMatch(entry -> hasOnlyFields(entry, 2))) {
+            return Optional.empty();
+        }
+        List<Part> entries = node.children().stream()
+                .map(entry -> part(part("", field(entry, 0)).line(UnaryOperator.identity()), field(entry, 1)))
+                .toList();
+        return Optional.of(Part.struct(name, entries));
+    }
+
+    /** Returns whether a struct is complete, and has no tagged fields that would be hidden with it. */
+    private static boolean hasOnlyFields(MessageNode struct, int count) {
+        return struct.value() instanceof FieldValues values
+                && values.fields().size() == count
+                && struct.children().stream()
+                        .allMatch(child -> child.schema() != null
+                                || (child.kind() == NodeKind.TAG_SECTION
+                                        && child.children().isEmpty()));
+    }
+
+    private static MessageNode field(MessageNode struct, int index) {
+        return struct.children().get(index);
     }
 
     /** Also an empty field of them, but not a piece of a snapshot, which may begin inside of a batch. */

@@ -34,11 +34,13 @@ public final class FrameRecords {
     private final Explainer explainer;
     private final Frames frames;
     private final ApiDecoders decoders;
+    private final ReadableJson readable;
 
     /** Creates a listing of the given topics. Without topics, it decodes nothing. */
     public FrameRecords(CodecRegistry registry, TopicMessages topics) {
         this.registry = registry;
         this.topics = topics;
+        this.readable = new ReadableJson(registry);
         this.decoders = new ApiDecoders(registry);
         this.explainer = topics.applyTo(new Explainer(registry));
         this.frames = new Frames(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT);
@@ -94,7 +96,7 @@ public final class FrameRecords {
         }
         ArrayNode array = json.putArray("decodedRecords");
         for (PartitionRecords partition : partitions) {
-            RecordJson records = new RecordJson(explainer, partition.topic(), new MessageJson(numbers));
+            RecordJson records = new RecordJson(explainer, partition.topic(), new MessageJson(numbers), readable);
             String topic = topics.nameOf(partition.topic());
             Supplier<ObjectNode> next =
                     () -> array.addObject().put("topic", topic).put("partition", partition.partition());

@@ -18,12 +18,14 @@ final class RecordJson {
     private final Explainer explainer;
     private final String topic;
     private final MessageJson messages;
+    private final ReadableJson readable;
 
     /** @param topic the topic of the records; empty when nobody knows */
-    RecordJson(Explainer explainer, String topic, MessageJson messages) {
+    RecordJson(Explainer explainer, String topic, MessageJson messages, ReadableJson readable) {
         this.explainer = explainer;
         this.topic = topic;
         this.messages = messages;
+        this.readable = readable;
     }
 
     void add(Record record, ObjectNode json) {
@@ -61,7 +63,7 @@ final class RecordJson {
         if (bytes == null) {
             json.putNull(name);
         } else if (message.isPresent() && message.get().isSound()) {
-            json.set(name, messages.of(message.get().root()));
+            json.set(name, readable.addTo(messages.of(message.get().root()), message.get()));
         } else {
             ContentText.text(bytes)
                     .ifPresentOrElse(

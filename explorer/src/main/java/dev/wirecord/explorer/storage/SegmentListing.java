@@ -46,7 +46,7 @@ final class SegmentListing {
         this.trees = trees;
         this.topic = topic;
         this.lines = new RecordLines(registry, explainer, topic, selection.whole());
-        this.json = new RecordJson(explainer, topic, new MessageJson(selection.numbers()));
+        this.json = new RecordJson(explainer, topic, new MessageJson(selection.numbers()), new ReadableJson(registry));
     }
 
     /** @param baseOffset the lowest offset that the segment may have */

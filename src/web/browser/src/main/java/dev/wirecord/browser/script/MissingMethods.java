@@ -37,6 +37,7 @@ public final class MissingMethods implements ClassHolderTransformer {
             missing("java.lang.String", "lines", ValueType.object("java.util.stream.Stream")),
                     types(STRING, ValueType.object("java.util.stream.Stream")),
             missing("java.lang.Double", "toString", ValueType.DOUBLE, STRING), types(ValueType.DOUBLE, STRING),
+            missing("java.lang.Float", "toString", ValueType.FLOAT, STRING), types(ValueType.FLOAT, STRING),
             missing("java.lang.Character", "toString", INT, STRING), types(INT, STRING),
             missing("java.util.Collections", "emptySortedMap", SORTED_MAP), types(SORTED_MAP),
             missing("java.util.Collections", "unmodifiableSortedMap", SORTED_MAP, SORTED_MAP),

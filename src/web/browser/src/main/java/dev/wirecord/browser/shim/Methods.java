@@ -45,6 +45,18 @@ public final class Methods {
     @JSBody(params = "value", script = "return value.toExponential();")
     private static native String exponential(double value);
 
+    /** Formats a float with the fewest digits that identify it, as the JDK does. */
+    public static String toString(float value) {
+        return toString(shortest(value));
+    }
+
+    @JSBody(
+            params = "value",
+            script = "for (var digits = 1; digits < 9; digits++) { var near = +value.toPrecision(digits);"
+                    + " if (value !== 0 && Math.fround(near) === value) return near; }"
+                    + " return value === 0 ? value : +value.toPrecision(9);")
+    private static native double shortest(double value);
+
     public static Charset forName(String name) {
         return OtherCharset.named(name);
     }

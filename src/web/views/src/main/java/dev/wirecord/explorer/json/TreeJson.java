@@ -55,6 +55,7 @@ public final class TreeJson {
             json.set("value", value);
         }
         putUnlessEmpty(json, "text", node.text());
+        node.readableValue().ifPresent(readable -> json.put("readable", readable));
         putUnlessEmpty(json, "note", node.note());
         if (node.failure() != null) {
             json.set("failure", failure(node.failure()));

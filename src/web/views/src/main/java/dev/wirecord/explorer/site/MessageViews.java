@@ -199,7 +199,7 @@ public final class MessageViews {
                     line.branch(),
                     node.name(),
                     node.type(),
-                    value(node),
+                    value(line),
                     line.place().strip(),
                     isText(node) ? "" : line.note(),
                     node.failure() != null));
@@ -208,9 +208,11 @@ public final class MessageViews {
     }
 
     /** The value in words; of keys and values of records, whose note is the text that they are, the text comes first. */
-    private static String value(MessageNode node) {
-        String value = isText(node) ? node.note() + "  " + node.text() : node.text();
-        return value.isEmpty() ? "" : "= " + value;
+    private static String value(TreeLine line) {
+        MessageNode node = line.node();
+        return isText(node)
+                ? "= " + node.note() + "  " + node.text()
+                : line.value().stripTrailing();
     }
 
     /** Whether the part is bytes that no schema describes, and that can be read. */

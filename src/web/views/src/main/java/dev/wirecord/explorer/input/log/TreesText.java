@@ -3,6 +3,8 @@ package dev.wirecord.explorer.input.log;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.literal.HexForm;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -48,7 +50,7 @@ final class TreesText {
                 return new FieldValues(values, Collections.emptySortedMap());
             }
             at = text.indexOf(MARK, next) + MARK.length();
-            values.put(field.name(), value(field.type(), indent));
+            values.put(field.name(), value(field, field.type(), indent));
             skipDecodeError(text.substring(next, text.indexOf(MARK, next)));
         }
     }
@@ -75,26 +77,90 @@ final class TreesText {
         return index - text.lastIndexOf('\n', index - 1) - 1;
     }
 
-    private @Nullable Object value(FieldType type, int indent) {
+    private @Nullable Object value(FieldSchema field, FieldType type, int indent) {
         at = skip(at, " ");
         boolean isBelow = at == text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
         if (!isBelow && type.canBeNull() && text.startsWith("null", at)) {
             at += "null".length();
             return null;
         }
+        LogicalType logical = LogicalType.of(field);
+        if (type instanceof ArrayType && logical.kind() == Kind.MAP && !hasElements(isBelow, indent)) {
+            return map(field.struct(), isBelow, indent);
+        }
+        if (!isBelow && !(type instanceof ArrayType) && type != ScalarType.RECORDS && text.charAt(at) != '{') {
+            return single(logical, type);
+        }
         if (type instanceof StructSchema struct) {
             return isBelow ? read(struct, indent + STEP) : inBraces(struct);
         }
         if (type instanceof ArrayType array) {
-            return isBelow ? below(array.element(), indent) : inBrackets(array.element());
+            return isBelow ? below(field, array.element(), indent) : inBrackets(field, array.element());
         }
         if (type == ScalarType.RECORDS) {
             return records(isBelow, indent);
         }
-        if (isBelow || text.charAt(at) == '{') {
-            throw mistake("These bytes are shown only in decoded form, so the message is incomplete.");
+        throw mistake("These bytes are shown only in decoded form, so the message is incomplete.");
+    }
+
+    /** Reads a value that is printed without braces: a scalar, or the Java value of a custom message's field. */
+    private Object single(LogicalType logical, FieldType type) {
+        Kind kind = logical.kind();
+        int start = at;
+        if (!logical.absent().isEmpty() && text.startsWith("null", at)) {
+            at += "null".length();
+            return FieldText.value((ScalarType) type, logical.absent());
         }
-        return scalar((ScalarType) type);
+        if (kind == Kind.OPTIONAL) {
+            FieldSchema inner = ((StructSchema) type).fields().get(0);
+            return JavaValueText.struct(Collections.singletonMap(inner.name(), value(inner, inner.type(), 0)));
+        }
+        if (kind == Kind.FLOAT32) {
+            double number = (Double) scalar(ScalarType.FLOAT64);
+            float rounded = Float.intBitsToFloat(Float.floatToIntBits((float) number));
+            return Float.toString(rounded).equals(text.substring(start, at)) ? (double) rounded : number;
+        }
+        if (JavaValueText.supports(kind)) {
+            try {
+                Object value = JavaValueText.parse(kind, word());
+                return type instanceof ScalarType scalar ? FieldText.value(scalar, value.toString()) : value;
+            } catch (IllegalArgumentException e) {
+                // Invalid values, and the output of earlier releases, have the wire value.
+                at = start;
+            }
+        }
+        if (type instanceof ScalarType scalar) {
+            return scalar(scalar);
+        }
+        throw mistake(JavaValueText.supports(kind) ? "Expected " + kind.keyword() + " here." : "Expected \"{\" here.");
+    }
+
+    private boolean hasElements(boolean isBelow, int indent) {
+        return isBelow ? isElement(skip(at, " \r\n"), indent) : text.charAt(at) == '[';
+    }
+
+    /** Reads the {@code key: value} pairs of a map, in braces or on the following lines. */
+    private List<Object> map(StructSchema entry, boolean isBelow, int indent) {
+        if (!isBelow) {
+            require('{');
+        }
+        FieldSchema key = entry.fields().get(0);
+        FieldSchema value = entry.fields().get(1);
+        List<Object> entries = new ArrayList<>();
+        for (int next = skip(at, " ,\r\n");
+                next < text.length() && (isBelow ? column(next) > indent : text.charAt(next) != '}');
+                next = skip(at, " ,\r\n")) {
+            at = next;
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put(key.name(), value(key, key.type(), indent + STEP));
+            require(':');
+            fields.put(value.name(), value(value, value.type(), indent + STEP));
+            entries.add(JavaValueText.struct(fields));
+        }
+        if (!isBelow) {
+            require('}');
+        }
+        return entries;
     }
 
     private FieldValues inBraces(StructSchema struct) {
@@ -105,24 +171,26 @@ final class TreesText {
         return values;
     }
 
-    private List<Object> inBrackets(FieldType element) {
+    private List<Object> inBrackets(FieldSchema field, FieldType element) {
         require('[');
         List<Object> values = new ArrayList<>();
         for (at = skip(at, " ,"); !text.startsWith("]", at); at = skip(at, " ,")) {
-            values.add(value(element, 0));
+            values.add(value(field, element, 0));
         }
         at++;
         return values;
     }
 
-    private List<Object> below(FieldType element, int indent) {
+    private List<Object> below(FieldSchema field, FieldType element, int indent) {
         List<Object> values = new ArrayList<>();
         for (int next = skip(at, " \r\n"); isElement(next, indent); next = skip(at, " \r\n")) {
             at = next + 1;
+            boolean isWord = JavaValueText.supports(LogicalType.of(field).kind())
+                    && !Character.isLetter(text.charAt(Math.min(at + 1, text.length() - 1)));
             values.add(
-                    element instanceof StructSchema struct
+                    element instanceof StructSchema struct && !isWord
                             ? read(struct, indent + STEP)
-                            : value(element, indent + STEP));
+                            : value(field, element, indent + STEP));
         }
         return values;
     }
@@ -166,14 +234,24 @@ final class TreesText {
     private String word() {
         int start = at;
         int end = start;
-        while (end < text.length() && " ,]}\r\n".indexOf(text.charAt(end)) < 0) {
-            end++;
+        boolean isInZone = false;
+        while (!isEndOfValue(end, isInZone ? " ,}\r\n" : " ,]}\r\n")) {
+            char c = text.charAt(end++);
+            isInZone = c == '[' || (isInZone && c != ']');
         }
         at = end;
-        while (at < text.length() && ",]}\r\n".indexOf(text.charAt(at)) < 0) {
+        while (!isEndOfValue(at, ",]}\r\n")) {
             at++;
         }
         return text.substring(start, end);
+    }
+
+    /** A map key ends at a colon, but a time contains colons. */
+    private boolean isEndOfValue(int index, String delimiters) {
+        return index == text.length()
+                || delimiters.indexOf(text.charAt(index)) >= 0
+                || text.startsWith(": ", index)
+                || text.startsWith(":\n", index);
     }
 
     private String string() {

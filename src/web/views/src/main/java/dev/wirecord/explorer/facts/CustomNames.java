@@ -1,0 +1,25 @@
+package dev.wirecord.explorer.facts;
+
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecRegistry;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Tells users' messages from those of Kafka. */
+public final class CustomNames {
+
+    private CustomNames() {}
+
+    /** Returns the names of a registry's custom messages. */
+    public static Set<String> in(CodecRegistry registry) {
+        return registry.entries().stream()
+                .filter(entry -> !isKafkaClass(entry.recordName()))
+                .map(CodecEntry::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns whether a class belongs to the Kafka catalog, or is one of the runtime's headers. */
+    public static boolean isKafkaClass(String className) {
+        return className.startsWith("dev.wirecord.kafka.") || className.startsWith("dev.wirecord.frame.");
+    }
+}
