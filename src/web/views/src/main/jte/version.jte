@@ -1,10 +1,16 @@
 @import dev.wirecord.explorer.site.VersionPage
+@import dev.wirecord.schema.MessageSchema
+@import java.util.List
 @param VersionPage page
 @param boolean custom = false
+@param List<MessageSchema> documented = List.of()
 !{var subject = page.subject();}
 @template.layout(custom = custom, title = subject.name() + " v" + page.version(), description = "Version " + page.version() + " of " + subject.name() + ", byte by byte.", content = @`
 <p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">v${page.version()}</span></h1>
+@for(var message : documented)
+<p class="lead javadoc">@if(subject.isApi())<b>${message.name()}:</b> @endif${message.about()}</p>
+@endfor
 <nav class="versions" aria-label="Versions">
 <ol>
 @for(var version : subject.versions())

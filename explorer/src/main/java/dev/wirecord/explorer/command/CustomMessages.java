@@ -2,14 +2,13 @@ package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.facts.CustomNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The messages on the class path that are not part of the Kafka catalog. */
+/** The messages from the class path and from schema files that are not part of the Kafka catalog. */
 final class CustomMessages {
-
-    private static final String CATALOG_PACKAGE = "dev.wirecord.kafka.";
 
     private CustomMessages() {}
 
@@ -17,7 +16,7 @@ final class CustomMessages {
     static CodecRegistry load() {
         List<CodecProvider> providers = new ArrayList<>();
         for (CodecProvider provider : ServiceLoader.load(CodecProvider.class)) {
-            if (!provider.getClass().getName().startsWith(CATALOG_PACKAGE)) {
+            if (!CustomNames.isKafkaClass(provider.getClass().getName())) {
                 providers.add(provider);
                 for (int i = 0; i < provider.entries().size(); i++) {
                     provider.codec(i);

@@ -15,6 +15,7 @@ import dev.wirecord.explorer.command.option.RecordOptions;
 import dev.wirecord.explorer.command.option.TemplateOption;
 import dev.wirecord.explorer.command.option.TlsOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.json.EncodedJson;
 import dev.wirecord.explorer.json.JsonTemplate;
 import dev.wirecord.explorer.names.MessageNames;
@@ -145,7 +146,8 @@ public final class SendCommand implements Callable<Integer> {
         Versions versions = versions(request, messages.message(name, MessageType.RESPONSE));
         if (template.isGiven(text != null || file != null)) {
             int latest = versions.highest();
-            JsonNode json = JsonTemplate.of(request, latest).setAll(defaults(request));
+            boolean isCustom = CustomNames.in(registry).contains(request.name());
+            JsonNode json = JsonTemplate.of(request, latest, isCustom).setAll(defaults(request));
             template.print(request, latest, json, "wirecord send " + address + " " + name + " -f FILE");
             return ExitCodes.SOUND;
         }

@@ -5,6 +5,8 @@ import dev.wirecord.explorer.command.terminal.Terminal;
 import dev.wirecord.explorer.command.terminal.TextTable;
 import dev.wirecord.explorer.facts.Enumerations;
 import dev.wirecord.logical.About;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
@@ -34,20 +36,52 @@ final class FieldNotes {
     private void add(StructSchema struct, String path) {
         for (FieldSchema field : struct.fields()) {
             if (field.isPresent(version)) {
-                String name = path + FieldPaths.component(field.name());
-                table.add(name, type(field), note(field));
-                if (field.struct() != null) {
-                    add(field.struct(), name + (field.type() instanceof ArrayType ? "[]." : "."));
-                }
+                add(field, path + FieldPaths.component(field.name()));
             }
         }
     }
 
-    private String type(FieldSchema field) {
-        String type = field.struct() == null
-                ? field.type().kafkaName()
-                : field.type() instanceof ArrayType ? "list" : "object";
-        return type + (field.isNullable(version) ? " or null" : "");
+    /** Lists a field as the template has it: Java types in their readable form, without their wire parts. */
+    private void add(FieldSchema field, String name) {
+        Kind kind = LogicalType.of(field).kind();
+        FieldSchema value = kind == Kind.OPTIONAL ? field.struct().fields().get(0) : field;
+        boolean isNullable =
+                field.isNullable(version) || !LogicalType.of(field).absent().isEmpty();
+        String note = kind == Kind.OPTIONAL ? (note(field) + " " + note(value)).strip() : note(field);
+        table.add(name, type(value) + (isNullable ? " or null" : ""), note);
+        if (kind == Kind.MAP) {
+            add(field.struct().fields().get(0), name + ".<key>");
+            add(field.struct().fields().get(1), name + ".<value>");
+        } else if (value.struct() != null && javaType(value).isEmpty()) {
+            add(value.struct(), name + (field.type() instanceof ArrayType ? "[]." : "."));
+        }
+    }
+
+    private static String type(FieldSchema field) {
+        boolean isArray = field.type() instanceof ArrayType;
+        if (!javaType(field).isEmpty()) {
+            return (isArray ? "[]" : "") + javaType(field);
+        }
+        if (LogicalType.is(field, Kind.MAP)) {
+            return "map";
+        }
+        return field.struct() == null ? field.type().kafkaName() : isArray ? "list" : "object";
+    }
+
+    /** Returns the name of a type that is one value in JSON, but not its wire value; empty for other types. */
+    private static String javaType(FieldSchema field) {
+        return switch (LogicalType.of(field).kind()) {
+            case DECIMAL -> "decimal";
+            case EPOCH_MILLIS, INSTANT -> "Instant";
+            case DURATION_MILLIS -> "Duration";
+            case EPOCH_DAYS -> "LocalDate";
+            case TIME_NANOS -> "LocalTime";
+            case LOCAL_DATE_TIME -> "LocalDateTime";
+            case OFFSET_DATE_TIME -> "OffsetDateTime";
+            case ZONED_DATE_TIME -> "ZonedDateTime";
+            case TEXT -> "string";
+            default -> "";
+        };
     }
 
     /** What the schema says, and the names that may stand for a number; those of all errors would be too many. */
@@ -56,6 +90,7 @@ final class FieldNotes {
                 .filter(numbers -> !numbers.fields().isEmpty() && !FieldHints.isEnum(field))
                 .map(numbers -> numbers.names().values().stream().collect(Collectors.joining(", ", " By name: ", ".")))
                 .orElse("");
-        return (About.describe(field) + names).strip();
+        String about = javaType(field).isEmpty() ? About.describe(field) : About.documentation(field);
+        return (about + names).strip();
     }
 }

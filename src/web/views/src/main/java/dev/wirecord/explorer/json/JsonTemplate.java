@@ -1,13 +1,19 @@
 package dev.wirecord.explorer.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.json.internal.JsonWriter;
+import dev.wirecord.logical.IsoTimes;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -18,15 +24,20 @@ import dev.wirecord.schema.StructSchema;
 
 /**
  * Generates a JSON template for a message, with every field of the version at its default. Nested structures are
- * present even if their default is null, and every array has one element, so that users see what they can set. {@link
+ * present even if their default is null, and every array has one element, so that users see what they can set. Java
+ * types are in their readable form, an enum has a valid constant, and a sealed interface has its first case. {@link
  * JsonEncoder} accepts it unchanged.
  */
 public final class JsonTemplate {
 
-    private final int version;
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private JsonTemplate(int version) {
+    private final int version;
+    private final boolean isCustom;
+
+    private JsonTemplate(int version, boolean isCustom) {
         this.version = version;
+        this.isCustom = isCustom;
     }
 
     /**
@@ -35,14 +46,26 @@ public final class JsonTemplate {
      * @throws UnsupportedVersionException when the message does not have that version
      */
     public static ObjectNode of(MessageSchema message, int version) {
+        return of(message, version, false);
+    }
+
+    /**
+     * Returns the template of a message.
+     *
+     * @param isCustom whether to write UUIDs with dashes, and the field's name in place of an empty string, which
+     *     wrappers and constructors commonly reject
+     * @throws UnsupportedVersionException when the message does not have that version
+     */
+    public static ObjectNode of(MessageSchema message, int version, boolean isCustom) {
         message.requireVersion(version);
-        return new JsonTemplate(version).struct(message.body());
+        return new JsonTemplate(version, isCustom).struct(message.body());
     }
 
     private ObjectNode struct(StructSchema struct) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = NODES.objectNode();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPresent(version)) {
+            boolean isOtherCase = LogicalType.is(field, Kind.UNION_CASE) && !ValidValues.isRequired(field, version);
+            if (field.isPresent(version) && !isOtherCase) {
                 json.set(JsonNames.of(field), field(field));
             }
         }
@@ -50,29 +73,77 @@ public final class JsonTemplate {
     }
 
     private JsonNode field(FieldSchema field) {
-        if (!(field.type() instanceof ScalarType type)) {
-            return value(field.type());
+        LogicalType logical = LogicalType.of(field);
+        if (field.type() instanceof ArrayType array) {
+            return logical.kind() == Kind.MAP
+                    ? map(field.struct())
+                    : NODES.arrayNode().add(value(field, array.element()));
         }
-        if (field.isNullByDefault() && field.isNullable(version)) {
-            return NullNode.instance;
-        }
-        return hasBytes(type) || field.isNullByDefault()
-                ? TextNode.valueOf("")
-                : JsonWriter.scalar(type, field.scalarDefault());
+        boolean isNull = field.type() instanceof ScalarType && field.isNullByDefault() && field.isNullable(version);
+        return isNull || !logical.absent().isEmpty() ? NullNode.instance : value(field, field.type());
     }
 
-    private JsonNode value(FieldType type) {
-        if (type instanceof StructSchema struct) {
-            return struct(struct);
-        }
-        if (type instanceof ArrayType array) {
-            return JsonNodeFactory.instance.arrayNode().add(value(array.element()));
-        }
-        ScalarType scalar = (ScalarType) type;
-        return hasBytes(scalar) ? TextNode.valueOf("") : JsonWriter.scalar(scalar, DefaultValues.parse(scalar, null));
+    private JsonNode map(StructSchema entry) {
+        JsonNode key = field(entry.fields().get(0));
+        return NODES.objectNode().set(key.asText(), field(entry.fields().get(1)));
     }
 
-    private static boolean hasBytes(ScalarType type) {
-        return type == ScalarType.BYTES || type == ScalarType.RECORDS;
+    private JsonNode value(FieldSchema field, FieldType type) {
+        if (type instanceof ScalarType scalar) {
+            return scalar(field, scalar);
+        }
+        StructSchema struct = (StructSchema) type;
+        return switch (LogicalType.of(field).kind()) {
+            case DECIMAL -> IntNode.valueOf(0);
+            case INSTANT -> TextNode.valueOf("1970-01-01T00:00:00Z");
+            case LOCAL_DATE_TIME -> TextNode.valueOf("1970-01-01T00:00");
+            case OFFSET_DATE_TIME, ZONED_DATE_TIME -> TextNode.valueOf("1970-01-01T00:00Z");
+            case OPTIONAL -> field(struct.fields().get(0));
+            default -> struct(struct);
+        };
+    }
+
+    private JsonNode scalar(FieldSchema field, ScalarType type) {
+        LogicalType logical = LogicalType.of(field);
+        if (logical.kind() == Kind.ENUM) {
+            Object constant = ValidValues.constant(field, type == ScalarType.STRING ? "" : defaultOf(field, type));
+            String name = constant instanceof Number code ? logical.codes().get(code.intValue()) : constant.toString();
+            return name == null ? JsonWriter.scalar(type, constant) : TextNode.valueOf(name);
+        }
+        if (type == ScalarType.BYTES || type == ScalarType.RECORDS) {
+            return text(field, logical.kind() == Kind.TEXT);
+        }
+        Object value = defaultOf(field, type);
+        JsonNode wire = JsonWriter.scalar(type, value);
+        return switch (logical.kind()) {
+            case EPOCH_MILLIS -> TextNode.valueOf(IsoTimes.epochMillis(wire.longValue()));
+            case DURATION_MILLIS -> TextNode.valueOf(IsoTimes.duration(wire.longValue()));
+            case EPOCH_DAYS -> TextNode.valueOf(IsoTimes.date(wire.longValue()));
+            case TIME_NANOS ->
+                IsoTimes.localTime(wire.longValue())
+                        .<JsonNode>map(TextNode::valueOf)
+                        .orElse(wire);
+            case FLOAT32 -> NODES.numberNode(wire.floatValue());
+            case ERROR_CODE ->
+                KafkaError.of((Short) value)
+                        .<JsonNode>map(error -> TextNode.valueOf(error.name()))
+                        .orElse(wire);
+            default -> {
+                if (value.equals("")) {
+                    yield text(field, true);
+                }
+                yield isCustom && type == ScalarType.UUID ? TextNode.valueOf(value.toString()) : wire;
+            }
+        };
+    }
+
+    private JsonNode text(FieldSchema field, boolean isText) {
+        return TextNode.valueOf(isCustom && isText ? JsonNames.of(field) : "");
+    }
+
+    private static Object defaultOf(FieldSchema field, ScalarType type) {
+        return field.type() instanceof ArrayType || field.isNullByDefault()
+                ? DefaultValues.parse(type, null)
+                : field.scalarDefault();
     }
 }

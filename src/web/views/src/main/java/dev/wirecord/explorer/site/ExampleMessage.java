@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,6 @@ final class ExampleMessage {
     private static final String NULL = "-";
     private static final int MAX_STRUCTS = 2;
     private static final long TIMESTAMP = 1_767_225_600_000L;
-    private static final long NOON_NANOS = 43_200_000_000_000L;
 
     private final CodecRegistry registry;
     private final MessageSchema message;
@@ -115,11 +115,9 @@ final class ExampleMessage {
             Object code = kind == Kind.ENUM ? ValidValues.constant(field, element) : error.code();
             return field.type() instanceof ArrayType ? List.of(code) : code;
         }
-        if (kind.isTimeStruct() || kind == Kind.TIME_NANOS) {
-            Object time = kind == Kind.TIME_NANOS
-                    ? (Object) NOON_NANOS
-                    : new FieldValues(Map.of("Seconds", TIMESTAMP / 1000), Collections.emptySortedMap());
-            return field.type() instanceof ArrayType ? List.of(time) : time;
+        Optional<Object> typed = JavaTypeExamples.of(field);
+        if (typed.isPresent()) {
+            return field.type() instanceof ArrayType ? List.of(typed.get()) : typed.get();
         }
         if (error != KafkaError.NONE
                 && requireNonNull(errors).isData(field)
@@ -157,7 +155,10 @@ final class ExampleMessage {
             return elements;
         }
         for (String value : ExampleValues.of(struct.name(), field, (ScalarType) type)) {
-            elements.add(scalar(field, (ScalarType) type, value, elements.size()));
+            Object element = scalar(field, (ScalarType) type, value, elements.size());
+            if (element != null) {
+                elements.add(element);
+            }
         }
         return elements;
     }

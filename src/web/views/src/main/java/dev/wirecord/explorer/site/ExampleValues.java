@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.site;
 
+import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
@@ -55,7 +56,19 @@ final class ExampleValues {
                 values = VALUES.get(kind + name.substring(i));
             }
         }
-        return values == null ? List.of(anyOf(field, type)) : values;
+        return values == null || !fit(values, type) ? List.of(anyOf(field, type)) : values;
+    }
+
+    /** A custom message may give a well-known name a narrower type, such as {@code short size}. */
+    private static boolean fit(List<String> values, ScalarType type) {
+        try {
+            if (type.isFixedSize() && type != ScalarType.UUID) {
+                values.forEach(value -> DefaultValues.parse(type, value));
+            }
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** Whether an array of structs is empty as a rule. */

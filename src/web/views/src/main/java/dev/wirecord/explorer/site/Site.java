@@ -2,7 +2,9 @@ package dev.wirecord.explorer.site;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
+import dev.wirecord.schema.MessageSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ public final class Site {
     private final List<Api> retired;
     private final boolean live;
     private final boolean custom;
+    private final Set<String> customNames;
     private final SearchPages search;
     private final Map<String, Supplier<String>> pages = new LinkedHashMap<>();
 
@@ -55,6 +58,7 @@ public final class Site {
     private Site(CodecRegistry registry, boolean live, boolean custom) {
         this.custom = custom;
         this.registry = registry;
+        this.customNames = CustomNames.in(registry);
         this.live = live;
         this.apis = Subject.apis(registry);
         this.others = Subject.others(registry);
@@ -81,12 +85,21 @@ public final class Site {
 
     private void add(Subject subject, VersionPages versions, ComparisonPages comparisons) {
         for (int version : subject.versions()) {
-            pages.put(subject.file(version), () -> render("version", versions.of(subject, version)));
+            pages.put(subject.file(version), () -> version(versions.of(subject, version)));
         }
         pages.put(subject.file(), pages.get(subject.file(subject.latest())));
         if (subject.versions().size() > 1) {
             pages.put(subject.comparison(), () -> render("comparison", comparisons.of(subject)));
         }
+    }
+
+    /** Only custom messages have a description: the comments of Kafka's schemas are notes about versions. */
+    private String version(VersionPage page) {
+        List<MessageSchema> documented = page.subject().messages().stream()
+                .filter(message ->
+                        customNames.contains(message.name()) && !message.about().isBlank())
+                .toList();
+        return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented));
     }
 
     private String render(String template, Object page) {
