@@ -9,10 +9,10 @@ import java.util.ServiceConfigurationError;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
@@ -34,6 +34,9 @@ public final class ClassPathOption implements IExecutionStrategy {
                             + " Default: the environment variable " + VARIABLE + ".")
     private @Nullable String path;
 
+    @Mixin
+    private SchemasOption schemas = new SchemasOption();
+
     @Override
     public int execute(ParseResult arguments) {
         // Help must stay available when the environment variable is wrong.
@@ -50,7 +53,7 @@ public final class ClassPathOption implements IExecutionStrategy {
         }
         String classPath = path != null ? path : System.getenv(VARIABLE);
         if (classPath == null || classPath.isEmpty() || !arguments.hasSubcommand()) {
-            return new RunLast().execute(arguments);
+            return schemas.execute(arguments);
         }
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();
@@ -65,7 +68,7 @@ public final class ClassPathOption implements IExecutionStrategy {
             }
             // Detects API keys that clash with Kafka's.
             CodecRegistry.load();
-            return new RunLast().execute(arguments);
+            return schemas.execute(arguments);
         } catch (IOException | TypeConversionException | DuplicateCodecException e) {
             throw invalid(command, String.valueOf(e.getMessage()));
         } catch (LinkageError | ServiceConfigurationError e) {

@@ -22,6 +22,7 @@ enum ExplainMode {
     static final Map<String, Set<ExplainMode>> OPTIONS = Map.ofEntries(
             Map.entry("--help", EnumSet.allOf(ExplainMode.class)),
             Map.entry("--class-path", EnumSet.allOf(ExplainMode.class)),
+            Map.entry("--schemas", EnumSet.allOf(ExplainMode.class)),
             Map.entry("--file", EnumSet.allOf(ExplainMode.class)),
             Map.entry("--response", Set.of(BYTES)),
             Map.entry("--body", Set.of(BYTES)),

@@ -43,7 +43,7 @@ public final class SiteCommand implements Callable<Integer> {
 
     @Option(
             names = "--custom-only",
-            description = "Include only the custom messages from --class-path, without Kafka's.")
+            description = "Include only the custom messages from --class-path and --schemas, without Kafka's.")
     private boolean customOnly;
 
     @Spec
@@ -79,7 +79,7 @@ public final class SiteCommand implements Callable<Integer> {
         if (site.subjects().findAny().isEmpty()) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),
-                    "--custom-only found no custom messages; add them with --class-path or WIRECORD_CLASSPATH");
+                    "--custom-only found no custom messages; add them with --class-path or --schemas");
         }
         return site;
     }

@@ -36,13 +36,22 @@ final class RecordNames {
             throw new ParameterException(
                     command,
                     "unknown message " + name + (question.isEmpty() ? "." : "; " + question)
-                            + " Custom messages must be on --class-path or WIRECORD_CLASSPATH.");
+                            + " Custom messages must be on --class-path or WIRECORD_CLASSPATH, or in --schemas.");
         }
         if (classes.size() > 1) {
             throw new ParameterException(
                     command,
                     name + " is ambiguous; use the class name "
                             + String.join(" or ", classes).replace('$', '.'));
+        }
+        String messageName = entries.stream()
+                .filter(entry -> entry.recordName().equals(classes.get(0)))
+                .findFirst()
+                .orElseThrow()
+                .name();
+        if (entries.stream().filter(entry -> entry.name().equals(messageName)).count() == 1) {
+            // A message from a schema file has no class.
+            return registry.codec(messageName).schema();
         }
         try {
             // By class, because messages in different packages can have the same name.

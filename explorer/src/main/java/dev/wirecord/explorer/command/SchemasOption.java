@@ -1,0 +1,69 @@
+package dev.wirecord.explorer.command;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.schemafiles.SchemaClassLoader;
+import dev.wirecord.explorer.schemafiles.SchemaDirectories;
+import dev.wirecord.json.WirecordJsonException;
+import dev.wirecord.schema.MessageSchema;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+
+/** Runs a subcommand with the messages of exported schema files, in addition to those on the class path. */
+final class SchemasOption {
+
+    private static final String OPTION = "--schemas";
+    private static final String VARIABLE = "WIRECORD_SCHEMAS";
+
+    // The root command and the subcommand would overwrite each other's list, so the parse results are read instead.
+    @Option(
+            names = OPTION,
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "Load custom messages from the exported schema files in a directory, without their classes."
+                    + " Repeatable. Default: the environment variable " + VARIABLE + ".")
+    @SuppressWarnings("UnusedVariable") // picocli reads it
+    private List<Path> directories = List.of();
+
+    int execute(ParseResult arguments) {
+        List<MessageSchema> schemas = arguments.hasSubcommand() ? load(arguments) : List.of();
+        if (schemas.isEmpty()) {
+            return new RunLast().execute(arguments);
+        }
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(new SchemaClassLoader(schemas, previous));
+        try {
+            return new RunLast().execute(arguments);
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
+    }
+
+    private static List<MessageSchema> load(ParseResult arguments) {
+        List<String> names = new ArrayList<>();
+        for (ParseResult command = arguments; command != null; command = command.subcommand()) {
+            if (command.hasMatchedOption(OPTION)) {
+                names.addAll(command.matchedOption(OPTION).originalStringValues());
+            }
+        }
+        String source = names.isEmpty() ? VARIABLE : OPTION;
+        String variable = System.getenv(VARIABLE);
+        if (names.isEmpty() && variable != null && !variable.isEmpty()) {
+            names.add(variable);
+        }
+        try {
+            List<Path> paths = names.stream().map(new PathConverter()::convert).toList();
+            return paths.isEmpty() ? List.of() : SchemaDirectories.read(paths, CodecRegistry.load());
+        } catch (WirecordJsonException | InputException | TypeConversionException e) {
+            throw new ParameterException(arguments.commandSpec().commandLine(), source + ": " + e.getMessage(), e);
+        }
+    }
+}

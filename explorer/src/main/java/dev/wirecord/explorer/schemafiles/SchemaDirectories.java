@@ -1,0 +1,89 @@
+package dev.wirecord.explorer.schemafiles;
+
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.json.SchemaFiles;
+import dev.wirecord.json.WirecordJsonException;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the directories of {@code --schemas}, and checks their messages against each other and the class path. */
+public final class SchemaDirectories {
+
+    /** A message that is already known, and where it came from. */
+    private record Source(MessageSchema schema, String place) {}
+
+    private final CodecRegistry compiled;
+    private final List<CodecEntry> entries;
+    private final Map<String, Source> byName = new HashMap<>();
+    private final Map<String, String> byApiKey = new HashMap<>();
+    private final List<MessageSchema> schemas = new ArrayList<>();
+
+    private SchemaDirectories(CodecRegistry compiled) {
+        this.compiled = compiled;
+        this.entries = compiled.entries();
+        entries.forEach(entry -> byApiKey.put(apiKey(entry.type(), entry.apiKey()), entry.name()));
+    }
+
+    /**
+     * Returns the messages of the directories, without those that are identical to a compiled or an earlier one.
+     *
+     * @throws WirecordJsonException if a directory is missing or empty, or a file is malformed
+     * @throws InputException if two messages conflict
+     */
+    public static List<MessageSchema> read(List<Path> directories, CodecRegistry compiled) {
+        SchemaDirectories found = new SchemaDirectories(compiled);
+        for (Path directory : directories) {
+            for (MessageSchema schema : SchemaFiles.readDirectory(directory)) {
+                found.add(schema, directory.toString());
+            }
+        }
+        return found.schemas;
+    }
+
+    private void add(MessageSchema schema, String directory) {
+        Source other = byName.computeIfAbsent(schema.name(), name -> compiled(name, directory));
+        if (other != null) {
+            if (!SchemaPrinter.print(other.schema()).equals(SchemaPrinter.print(schema))) {
+                throw new InputException(schema.name() + " in " + directory + " differs from " + schema.name() + " in "
+                        + other.place() + "; load only one of them");
+            }
+            return;
+        }
+        if (schema.type() == MessageType.REQUEST || schema.type() == MessageType.RESPONSE) {
+            String owner = byApiKey.putIfAbsent(apiKey(schema.type(), schema.apiKey()), schema.name());
+            if (owner != null) {
+                throw new InputException(schema.name() + " in " + directory + " has API key " + schema.apiKey()
+                        + ", which " + owner + " already uses");
+            }
+        }
+        byName.put(schema.name(), new Source(schema, directory));
+        schemas.add(schema);
+    }
+
+    private @Nullable Source compiled(String name, String directory) {
+        for (CodecEntry entry : entries) {
+            if (entry.name().equals(name)) {
+                String place = CustomNames.isKafkaClass(entry.recordName()) ? "Kafka's catalog" : "the class path";
+                if (entry.versions().isNone()) {
+                    throw new InputException(name + " in " + directory + " is a retired message in " + place);
+                }
+                return new Source(compiled.codec(name).schema(), place);
+            }
+        }
+        return null;
+    }
+
+    private static String apiKey(MessageType type, int apiKey) {
+        return type + " " + apiKey;
+    }
+}
