@@ -5,15 +5,19 @@ import dev.wirecord.explorer.command.option.BytesOutput;
 import dev.wirecord.explorer.command.option.FrameOptions;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.JsonInput;
+import dev.wirecord.explorer.command.option.PrefixOptions;
 import dev.wirecord.explorer.command.option.TargetOptions;
 import dev.wirecord.explorer.command.option.TemplateOption;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonTemplate;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,13 +33,16 @@ import picocli.CommandLine.Spec;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = "The JSON has the format of kafka-clients' JSON converters. The body is printed in hex;"
-                + " --frame adds the size prefix and header.",
+                + " --frame adds the size prefix and header, --prefixed the version of a record value."
+                + " Custom messages may use readable forms, such as 19.99 and ISO 8601 times.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord encode FindCoordinator --version 0 '{\"key\": \"group\"}'",
             "  wirecord encode Heartbeat --template > heartbeat.json",
             "  wirecord encode Heartbeat --frame -f heartbeat.json -o request.bin",
-            "  wirecord decode -f request.bin | wirecord encode Heartbeat --version 3"
+            "  wirecord decode -f request.bin | wirecord encode Heartbeat --version 3",
+            "  wirecord encode Order --schemas schemas --prefixed --delimiter @END@ \\",
+            "      -f orders.jsonl | kcat -P -b localhost:9092 -t orders -D @END@"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {ExitCodes.SOUND_HELP, ExitCodes.WRONG_HELP, ExitCodes.USAGE_HELP})
@@ -70,15 +77,27 @@ public final class EncodeCommand implements Callable<Integer> {
     private FrameOptions frame;
 
     @Mixin
+    private PrefixOptions prefix;
+
+    @Mixin
     private BytesOutput output;
 
     @Override
     public Integer call() throws IOException {
         ChosenMessage chosen = target.chosen();
-        MessageSchema schema = chosen.schema(chosen.registry(CodecRegistry.load()));
-        int version = chosen.version(schema);
+        CodecRegistry registry = CodecRegistry.load();
+        MessageSchema schema = chosen.schema(chosen.registry(registry));
+        Optional<Versions> range = prefix.isGiven() ? prefix.range(schema, target.version()) : Optional.empty();
+        int version = range.map(versions ->
+                        Math.min(versions.highest(), schema.versions().highest()))
+                .orElseGet(() -> chosen.version(schema));
         if (template.isGiven(text != null || file != null)) {
-            template.print(schema, version, JsonTemplate.of(schema, version), next(schema, version));
+            boolean isCustom = CustomNames.in(registry).contains(schema.name());
+            template.print(schema, version, JsonTemplate.of(schema, version, isCustom), next(schema, version));
+            return ExitCodes.SOUND;
+        }
+        if (prefix.isGiven()) {
+            prefix.write(schema, target.version(), JsonInput.text(spec, text, file), output);
             return ExitCodes.SOUND;
         }
         byte[] body = new JsonEncoder(schema, version).encode(JsonInput.read(spec, text, file));
@@ -86,7 +105,11 @@ public final class EncodeCommand implements Callable<Integer> {
         return ExitCodes.SOUND;
     }
 
-    private static String next(MessageSchema schema, int version) {
+    private String next(MessageSchema schema, int version) {
+        if (prefix.isGiven()) {
+            String range = target.version() == null ? "" : " --version " + target.version();
+            return "wirecord encode " + schema.name() + " --prefixed" + range + " -f FILE";
+        }
         return "wirecord encode " + schema.name() + " --version " + version + " -f FILE";
     }
 }

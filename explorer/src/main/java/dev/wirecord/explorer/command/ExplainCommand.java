@@ -76,6 +76,7 @@ import picocli.CommandLine.Spec;
             "  wirecord explain --group billing -f capture.pcap",
             "  wirecord explain --site pages -f capture.pcap",
             "  wirecord explain -cp shop.jar --value orders=Order -f orders-0",
+            "  wirecord explain --schemas schemas --prefixed --api Order -f value.bin",
             "  wirecord explain --from 4000 -f /var/lib/kafka/data/__consumer_offsets-12"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -160,7 +161,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private int explain(CodecRegistry registry, TopicMessages topics) throws IOException {
         boolean writesPage = pages.isRequested(decoding.decodesValues());
-        Optional<Path> stored = input.stored();
+        // A record value can hold anything, so its content must not decide how it is read.
+        boolean isPrefixed = message.isPrefixedMessage();
+        Optional<Path> stored = isPrefixed ? Optional.empty() : input.stored();
         if (stored.isPresent()) {
             ExplainMode.STORED.checkOptions(spec.commandLine());
             return storage.explain(
@@ -174,7 +177,7 @@ public final class ExplainCommand implements Callable<Integer> {
                     all,
                     mostRecords());
         }
-        Optional<TrafficInput> traffic = input.traffic();
+        Optional<TrafficInput> traffic = isPrefixed ? Optional.empty() : input.traffic();
         if (traffic.isPresent()) {
             ExplainMode mode = writesPage ? ExplainMode.PAGE : summary ? ExplainMode.SUMMARY : ExplainMode.LISTING;
             mode.checkOptions(spec.commandLine());
@@ -184,7 +187,7 @@ public final class ExplainCommand implements Callable<Integer> {
         LongMessages messages = all || output.isJson()
                 ? LongMessages.whole(registry, topics)
                 : LongMessages.abridged(registry, topics, Math.max(FEW, mostRecords()));
-        GivenBytes given = input.read(registry);
+        GivenBytes given = isPrefixed ? input.readValues(registry) : input.read(registry);
         List<Recognition> found = new ArrayList<>();
         FrameRecords frames = new FrameRecords(registry, topics);
         message.explain(registry, messages, given).forEachRemaining(one -> {

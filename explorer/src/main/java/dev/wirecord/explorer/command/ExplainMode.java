@@ -26,6 +26,7 @@ enum ExplainMode {
             Map.entry("--file", EnumSet.allOf(ExplainMode.class)),
             Map.entry("--response", Set.of(BYTES)),
             Map.entry("--body", Set.of(BYTES)),
+            Map.entry("--prefixed", Set.of(BYTES)),
             Map.entry("--api", Set.of(BYTES)),
             Map.entry("--version", Set.of(BYTES)),
             Map.entry("--records", Set.of(BYTES, STORED)),

@@ -4,15 +4,19 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.input.BytesText;
+import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.InputReader;
 import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.explorer.storage.StoredFiles;
+import dev.wirecord.explorer.values.ValueSplitter;
 import java.io.BufferedInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,6 +139,36 @@ public final class BytesOptions {
             contents.add(reader.content(InputFile.read(each)));
         }
         return GivenBytes.together(contents);
+    }
+
+    /** Reads record values. Raw ones bypass the detection of text and packets, which their content could trigger. */
+    public GivenBytes readValues(CodecRegistry registry) throws IOException {
+        List<Path> paths = paths();
+        if (paths.isEmpty()) {
+            return read(registry);
+        }
+        if (paths.size() > 1) {
+            throw new ParameterException(spec.commandLine(), "--prefixed reads one file, but got " + paths.size());
+        }
+        byte[] content = InputFile.read(paths.get(0));
+        return ValueSplitter.isRaw(content) ? GivenBytes.raw(content) : new InputReader(registry).content(content);
+    }
+
+    /** Opens the one file or standard input, for raw bytes that are streamed. */
+    public InputStream open() throws IOException {
+        List<Path> paths = paths();
+        if (paths.size() != 1) {
+            throw new ParameterException(spec.commandLine(), "--sized reads raw bytes from one file or standard input");
+        }
+        if (InputFile.isStandard(paths.get(0))) {
+            return System.in;
+        }
+        FileArgument.requireNotDirectory(paths.get(0));
+        if (Files.notExists(paths.get(0))) {
+            throw new NoSuchFileException(paths.get(0).toString());
+        }
+        // The stream of Files.newInputStream seeks, which fails on a named pipe.
+        return new BufferedInputStream(new FileInputStream(paths.get(0).toFile()));
     }
 
     /** What can be read as bytes is no name, even if a file is called so. */

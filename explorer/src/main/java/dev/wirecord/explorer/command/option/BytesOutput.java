@@ -25,14 +25,27 @@ public final class BytesOutput {
     private boolean binary;
 
     public void write(byte[] bytes) throws IOException {
-        boolean isStandard = file != null && InputFile.isStandard(file);
-        if (file != null && !isStandard) {
-            Files.write(file, bytes);
-        } else if (binary || isStandard) {
-            System.out.write(bytes);
-            System.out.flush();
+        if (isRaw()) {
+            writeRaw(bytes);
         } else {
             spec.commandLine().getOut().println(HexFormat.of().formatHex(bytes));
         }
+    }
+
+    void writeRaw(byte[] bytes) throws IOException {
+        if (isStandard()) {
+            System.out.write(bytes);
+            System.out.flush();
+        } else {
+            Files.write(file, bytes);
+        }
+    }
+
+    boolean isRaw() {
+        return binary || file != null;
+    }
+
+    boolean isStandard() {
+        return InputFile.isStandard(file);
     }
 }

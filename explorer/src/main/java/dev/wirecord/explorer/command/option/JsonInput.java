@@ -1,11 +1,13 @@
 package dev.wirecord.explorer.command.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.SavedText;
-import dev.wirecord.explorer.json.JsonTextException;
+import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.explorer.json.JsonTexts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -22,18 +24,21 @@ public final class JsonInput {
      * @param file the file, or null; without both, standard input is read
      */
     public static JsonNode read(CommandSpec spec, @Nullable String text, @Nullable Path file) throws IOException {
+        return JsonTexts.parse(text(spec, text, file));
+    }
+
+    /** Returns the text that {@link #read} parses. */
+    public static String text(CommandSpec spec, @Nullable String text, @Nullable Path file) throws IOException {
         if (text != null && file != null) {
             throw new ParameterException(spec.commandLine(), "specify either JSON or -f FILE, not both");
         }
         if (text == null || text.equals(InputFile.STANDARD)) {
-            return JsonTexts.parse(SavedText.of(InputFile.read(file)));
+            return SavedText.of(InputFile.read(file));
         }
-        try {
-            return JsonTexts.parse(text);
-        } catch (JsonTextException e) {
-            throw InputFile.namedInstead(text)
-                    .<RuntimeException>map(named -> named)
-                    .orElse(e);
+        Optional<InputException> misplaced = JsonSign.isIn(text) ? Optional.empty() : InputFile.namedInstead(text);
+        if (misplaced.isPresent()) {
+            throw misplaced.get();
         }
+        return text;
     }
 }

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -45,10 +46,16 @@ public final class MessageOptions {
     private boolean body;
 
     @Option(
+            names = "--prefixed",
+            description = "The bytes are a record key or value as the serde writes it: an int16 version, then the"
+                    + " body. Requires --api.")
+    private boolean prefixed;
+
+    @Option(
             names = {"-a", "--api"},
             paramLabel = "NAME|KEY",
             completionCandidates = Candidates.Messages.class,
-            description = "The API of the response or body, or, with --body, the name of any message.")
+            description = "The API of the response or body, or, with --body or --prefixed, the name of any message.")
     private String api;
 
     @Option(
@@ -58,8 +65,31 @@ public final class MessageOptions {
             description = "The version of the response or body.")
     private String version;
 
+    /** Returns whether the options name a message whose bytes have a version prefix. */
+    public boolean isPrefixedMessage() {
+        return prefixed && api != null;
+    }
+
+    /** Returns the message of version-prefixed input; empty without {@code --prefixed}. */
+    public Optional<MessageSchema> prefixed(CodecRegistry registry) {
+        if (prefixed && api == null) {
+            throw new ParameterException(spec.commandLine(), "--prefixed requires --api NAME");
+        }
+        if (prefixed && version != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--prefixed cannot be combined with --version; the prefix has the version");
+        }
+        return prefixed ? Optional.of(new MessageNames(registry).message(api, type())) : Optional.empty();
+    }
+
     /** What was given, frame after frame. */
     public Iterator<Recognition> explain(CodecRegistry registry, LongMessages messages, GivenBytes given) {
+        Optional<MessageSchema> stored = prefixed(registry);
+        if (stored.isPresent()) {
+            byte[] bytes = given.bytes();
+            return List.of(VersionPrefix.stored(stored.get(), bytes, messages.explainer(bytes.length)))
+                    .iterator();
+        }
         requireTogether();
         if (!response && !body) {
             MessageSequence.Explainers explainers =
@@ -137,7 +167,8 @@ public final class MessageOptions {
         if (!needed && (api != null || version != null)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--api and --version require --response or --body; a request frame has both in its header");
+                    "--api and --version require --response or --body; a request frame has both in its header"
+                            + (version == null ? ". For a record value, add --prefixed" : ""));
         }
     }
 

@@ -28,6 +28,11 @@ public final class TargetOptions {
             description = "Use the API's response instead of its request.")
     private boolean response;
 
+    /** Returns the text of {@code --version}, or null without the option. */
+    public String version() {
+        return version;
+    }
+
     /** What the options say; a version that Kafka 4 dropped is one of another registry. */
     public ChosenMessage chosen() {
         return new ChosenMessage(

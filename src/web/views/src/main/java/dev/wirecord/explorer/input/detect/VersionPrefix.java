@@ -1,8 +1,10 @@
 package dev.wirecord.explorer.input.detect;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.ChosenMessage;
+import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.io.BigEndian;
@@ -42,6 +44,33 @@ public final class VersionPrefix {
                         tree,
                         List.of("The bytes may begin with an int16 " + prefix + ". The rest is invalid too: "
                                 + rest.failure() + "."));
+    }
+
+    /**
+     * Explains a record key or value in the version of its prefix. A newline may follow it, as kcat appends one.
+     *
+     * @throws InputException if the prefix is missing, or is not a version of the message
+     */
+    public static Recognition stored(MessageSchema schema, byte[] bytes, Explainer explainer) {
+        if (bytes.length < Short.BYTES) {
+            throw new InputException("expected the int16 version prefix of " + schema.name()
+                    + ", but the input is too short; it may be a tombstone");
+        }
+        int version = BigEndian.getShort(bytes, 0);
+        if (!schema.versions().contains(version)) {
+            throw new InputException(schema.name() + ": unsupported version; the data has version " + version
+                    + ", supported versions are " + schema.versions());
+        }
+        String advice = "The bytes begin with an int16 version prefix, " + version + ". Offsets count from after it.";
+        MessageTree tree = explainer.body(schema, version, Arrays.copyOfRange(bytes, Short.BYTES, bytes.length));
+        if (!tree.isSound() && bytes.length > Short.BYTES && bytes[bytes.length - 1] == '\n') {
+            MessageTree line =
+                    explainer.body(schema, version, Arrays.copyOfRange(bytes, Short.BYTES, bytes.length - 1));
+            if (line.isSound()) {
+                return body(line, List.of(advice, "The newline after the value is ignored."));
+            }
+        }
+        return body(tree, List.of(advice));
     }
 
     /** Explains bytes as a message that the user chose on a page, and checks them like {@link #check}. */
