@@ -95,6 +95,18 @@ class ManualTest {
     }
 
     @Test
+    void pipesFromKcatHaveOptionsThatExist() {
+        List<String> examples = Page.read("command-custom.md").commands().stream()
+                .map(Page.Command::line)
+                .filter(line -> line.startsWith("kcat -C "))
+                .map(line -> line.substring(line.indexOf(COMMAND)))
+                .toList();
+
+        examples.forEach(example -> Wirecord.commandLine().parseArgs(arguments(example)));
+        assertTrue(examples.size() >= 3, examples::toString);
+    }
+
+    @Test
     void theRequestOfTheReadmeIsExplained() {
         String line = Page.readme()
                 .text()
@@ -111,6 +123,7 @@ class ManualTest {
                 .results()
                 .map(ManualTest::unquoted)
                 .map(argument -> argument.equals(BROKER) ? server.address() : argument)
+                .map(argument -> argument.equals("target/schemas") ? Market.SCHEMAS : argument)
                 .toArray(String[]::new);
     }
 
