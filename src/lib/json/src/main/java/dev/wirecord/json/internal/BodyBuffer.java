@@ -5,12 +5,15 @@ import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.io.Varints;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growing message body. Unlike {@code ByteWriter}, it can fill in a length after the content, and move bytes. */
 final class BodyBuffer {
 
     private static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;
+    private static final int MIN_VECTORIZED_CHARS = 128;
 
     private byte[] bytes;
     private int size;
@@ -106,7 +109,8 @@ final class BodyBuffer {
     int putUtf8(char[] text, int from, int to) {
         int at = reserve(to - from);
         byte[] target = bytes;
-        for (int i = from; i < to; i++) {
+        int start = to - from < MIN_VECTORIZED_CHARS ? from : putAsciiPrefix(text, from, to, at);
+        for (int i = start; i < to; i++) {
             char c = text[i];
             if (c >= 0x80) {
                 size = at + i - from;
@@ -115,6 +119,13 @@ final class BodyBuffer {
             target[at + i - from] = (byte) c;
         }
         return -1;
+    }
+
+    /** Copies characters with the JDK's vectorized encoder, and returns the index of the first that is not ASCII. */
+    private int putAsciiPrefix(char[] text, int from, int to, int at) {
+        CharBuffer source = CharBuffer.wrap(text, from, to - from);
+        StandardCharsets.US_ASCII.newEncoder().encode(source, ByteBuffer.wrap(bytes, at, to - from), true);
+        return source.position();
     }
 
     private int putNonAscii(char[] text, int from, int to) {
