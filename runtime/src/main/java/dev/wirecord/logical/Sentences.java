@@ -119,6 +119,17 @@ final class Sentences {
         if (first.about().equals(SCALE)) {
             return LogicalType.of(Kind.DECIMAL);
         }
+        if (isOptional(field, struct, first)) {
+            return LogicalType.of(Kind.OPTIONAL);
+        }
         return first.hasTag() && isCase(first.about()) ? LogicalType.of(Kind.UNION) : LogicalType.PLAIN;
+    }
+
+    private static boolean isOptional(FieldSchema field, StructSchema struct, FieldSchema first) {
+        return field.isNullByDefault()
+                && struct.name().endsWith("Value")
+                && struct.fields().size() == 1
+                && first.name().equals("Value")
+                && !first.type().canBeNull();
     }
 }

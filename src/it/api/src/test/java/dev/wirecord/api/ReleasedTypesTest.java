@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.json.SchemaFiles;
+import dev.wirecord.json.SchemaJson;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
@@ -159,6 +161,20 @@ class ReleasedTypesTest {
                 MessageCodec<?> codec = importedCodec(loader, stored.message());
                 assertMatchesFiles(codec, codec.decodeWithVersion(stored.bytes()), stored);
             }
+        }
+    }
+
+    @Test
+    void releasedSchemaFilesConvertStoredValuesWithoutClasses() throws IOException {
+        for (StoredValue stored : VALUES) {
+            SchemaJson json = SchemaJson.of(SchemaFiles.read(TYPES.resolve("schemas/" + stored.message() + ".json")));
+            String readable = json.withReadableValues().toJson(stored.bytes());
+
+            assertEquals(stored.text(".json"), json.toJson(stored.bytes()), stored.fileName());
+            assertArrayEquals(stored.bytes(), json.fromJson(stored.text(".json"), stored.version()), stored.fileName());
+            assertArrayEquals(stored.bytes(), json.fromJson(readable, stored.version()), readable);
+            // That release had no markers, so decimals, maps and optionals are recognized by their shape.
+            assertFalse(readable.matches(".*\"(scale|key|value)\":.*"), readable);
         }
     }
 
