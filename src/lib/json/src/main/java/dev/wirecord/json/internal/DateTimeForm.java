@@ -30,7 +30,7 @@ final class DateTimeForm extends CompositeForm<TemporalAccessor> {
     @Nullable TemporalAccessor parse(JsonParser parser) throws IOException {
         if (parser.currentToken().isNumeric()) {
             throw Mismatch.invalid(
-                    JsonWords.of(parser) + " is ambiguous: its unit is unknown; write " + IsoTimes.describe(kind));
+                    JsonWords.of(parser) + " is ambiguous: its unit is unknown; write " + TimeText.describe(kind));
         }
         if (!parser.hasToken(JsonToken.VALUE_STRING)) {
             return null;
@@ -38,13 +38,13 @@ final class DateTimeForm extends CompositeForm<TemporalAccessor> {
         String text = parser.getText();
         try {
             return switch (kind) {
-                case INSTANT -> IsoTimes.parseInstant(text);
+                case INSTANT -> TimeText.parseInstant(text);
                 case LOCAL_DATE_TIME -> LocalDateTime.parse(text);
                 case OFFSET_DATE_TIME -> OffsetDateTime.parse(text);
-                default -> IsoTimes.parseZoned(text);
+                default -> TimeText.parseZoned(text);
             };
         } catch (DateTimeException e) {
-            IsoTimes.rejectAmbiguous(kind, text);
+            TimeText.rejectAmbiguous(kind, text);
             return null;
         }
     }
@@ -90,6 +90,6 @@ final class DateTimeForm extends CompositeForm<TemporalAccessor> {
 
     @Override
     String expected() {
-        return IsoTimes.describe(kind) + ", or an object with seconds and nanos";
+        return TimeText.describe(kind) + ", or an object with seconds and nanos";
     }
 }

@@ -30,7 +30,7 @@ final class TimeForm extends IntegerForm {
             // Jackson writes seconds with a fraction by default.
             throw Mismatch.invalid(
                     JsonWords.of(json.parser) + " is ambiguous: its unit is unknown; write a whole number of " + unit()
-                            + ", or " + IsoTimes.describe(kind));
+                            + ", or " + TimeText.describe(kind));
         }
         return super.tryEncode(json);
     }
@@ -51,7 +51,7 @@ final class TimeForm extends IntegerForm {
                 return true;
             }
         } catch (DateTimeException e) {
-            IsoTimes.rejectAmbiguous(kind, text);
+            TimeText.rejectAmbiguous(kind, text);
             return false;
         } catch (ArithmeticException e) {
             // Reported below.
@@ -62,7 +62,7 @@ final class TimeForm extends IntegerForm {
     private long parse(String text) {
         return switch (kind) {
             case EPOCH_MILLIS -> {
-                Instant instant = IsoTimes.parseInstant(text);
+                Instant instant = TimeText.parseInstant(text);
                 requireWholeMillis(instant.get(ChronoField.NANO_OF_SECOND), text);
                 yield instant.toEpochMilli();
             }
@@ -71,7 +71,7 @@ final class TimeForm extends IntegerForm {
                 requireWholeMillis(duration.toNanosPart(), text);
                 yield duration.toMillis();
             }
-            case EPOCH_DAYS -> IsoTimes.parseDate(text).toEpochDay();
+            case EPOCH_DAYS -> TimeText.parseDate(text).toEpochDay();
             default -> LocalTime.parse(text).toNanoOfDay();
         };
     }
@@ -105,7 +105,7 @@ final class TimeForm extends IntegerForm {
 
     private String format(long value) {
         return switch (kind) {
-            case EPOCH_MILLIS -> IsoTimes.formatMillis(value);
+            case EPOCH_MILLIS -> TimeText.formatMillis(value);
             case DURATION_MILLIS -> Duration.ofMillis(value).toString();
             case EPOCH_DAYS -> LocalDate.ofEpochDay(value).toString();
             default -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(value));
@@ -114,6 +114,6 @@ final class TimeForm extends IntegerForm {
 
     @Override
     String expected() {
-        return IsoTimes.describe(kind) + ", or an " + type.kafkaName() + " of " + unit();
+        return TimeText.describe(kind) + ", or an " + type.kafkaName() + " of " + unit();
     }
 }

@@ -13,9 +13,9 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.TemporalAccessor;
 
 /** Parses and formats ISO 8601 text, and explains why text that looks like a time does not fit a field. */
-final class IsoTimes {
+final class TimeText {
 
-    private IsoTimes() {}
+    private TimeText() {}
 
     /** Describes the text of a kind of time, for errors. */
     static String describe(Kind kind) {
