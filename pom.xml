@@ -82,6 +82,8 @@
     <newest-kafka.version>4.4.0</newest-kafka.version>
     <!-- The last version before 4.0 dropped what brokers older than 2.1 speak. -->
     <older-kafka.version>3.9.1</older-kafka.version>
+    <!-- The version that Flink has. -->
+    <kryo.version>5.6.2</kryo.version>
     <!-- The versions that kafka-clients has, as most programs get theirs from there. -->
     <lz4.version>1.11.2</lz4.version>
     <snappy.version>1.1.10.7</snappy.version>

@@ -36,6 +36,12 @@
       <artifactId>wirecord-processor</artifactId>
       <type>pom</type>
     </dependency>
+    <dependency>
+      <groupId>com.esotericsoftware</groupId>
+      <artifactId>kryo</artifactId>
+      <version>${kryo.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -17,7 +17,6 @@ import dev.wirecord.type.TaggedFieldsCollector;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -463,7 +462,7 @@ public final class OrderCodec extends MessageCodec<Order> {
                         new IllegalArgumentException("duplicate key"));
             }
         }
-        return Collections.unmodifiableMap(map);
+        return Conversions.wrapMap(map);
     }
 
     private static Order.Payment paymentFromWire(PaymentStruct value) {

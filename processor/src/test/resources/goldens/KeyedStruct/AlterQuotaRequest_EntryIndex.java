@@ -1,6 +1,7 @@
 package org.example.keyedstruct;
 
 import dev.wirecord.type.ListIndex;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import javax.annotation.processing.Generated;
@@ -9,7 +10,17 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link AlterQuotaRequest.Entry} by groupId and brokerId. The index is built at the first look-up.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
-public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequest_EntryIndex.Key, AlterQuotaRequest.Entry> {
+public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequest_EntryIndex.Key, AlterQuotaRequest.Entry> implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * For Kryo, which then sets the fields.
+     */
+    @SuppressWarnings("unused")
+    private AlterQuotaRequest_EntryIndex() {
+        this(List.of());
+    }
+
     private AlterQuotaRequest_EntryIndex(List<AlterQuotaRequest.Entry> elements) {
         super(elements);
     }

@@ -1,6 +1,7 @@
 package org.example.nestedstruct;
 
 import dev.wirecord.type.ListIndex;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import javax.annotation.processing.Generated;
@@ -9,7 +10,17 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link DescribeQuotaResponse.Topic} by name. The index is built at the first look-up.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
-public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, DescribeQuotaResponse.Topic> {
+public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, DescribeQuotaResponse.Topic> implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * For Kryo, which then sets the fields.
+     */
+    @SuppressWarnings("unused")
+    private DescribeQuotaResponse_TopicIndex() {
+        this(List.of());
+    }
+
     private DescribeQuotaResponse_TopicIndex(List<DescribeQuotaResponse.Topic> elements) {
         super(elements);
     }

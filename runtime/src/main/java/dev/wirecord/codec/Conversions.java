@@ -1,6 +1,7 @@
 package dev.wirecord.codec;
 
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.OpenEnum;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -8,9 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -168,15 +167,15 @@ public final class Conversions {
     /** Returns an unmodifiable set in the order of {@code elements}, and rejects duplicates among their wire values. */
     public static <E, W extends Comparable<W>> Set<E> toSet(List<E> elements, List<W> wire) {
         HashCollisions.check(elements);
-        Set<E> set = new LinkedHashSet<>(capacity(elements));
+        Map<E, Boolean> set = new LinkedHashMap<>(capacity(elements));
         for (int i = 0; i < elements.size(); i++) {
-            set.add(elements.get(i));
+            set.put(elements.get(i), true);
         }
         if (set.size() < wire.size()) {
             // Different wire values may become one element, as unknown enum codes do. Sorting rejects only equal ones.
             WireOrder.sortDistinct(new ArrayList<>(wire));
         }
-        return Collections.unmodifiableSet(set);
+        return new DecodedSet<>(set);
     }
 
     /** Returns the elements of a set of structs. They are sorted after they have been written. */
@@ -188,13 +187,13 @@ public final class Conversions {
     /** Returns an unmodifiable set of structs in the order of {@code elements}, and rejects duplicates. */
     public static <E> Set<E> toSet(List<E> elements) {
         HashCollisions.check(elements);
-        Set<E> set = new LinkedHashSet<>(capacity(elements));
+        Map<E, Boolean> set = new LinkedHashMap<>(capacity(elements));
         for (int i = 0; i < elements.size(); i++) {
-            if (!set.add(elements.get(i))) {
+            if (set.put(elements.get(i), true) != null) {
                 throw failedAt("[" + i + "]", new IllegalArgumentException("duplicate element"));
             }
         }
-        return Collections.unmodifiableSet(set);
+        return new DecodedSet<>(set);
     }
 
     /** Returns an unmodifiable map in the order of {@code keys}, and rejects duplicate keys. */
@@ -206,7 +205,18 @@ public final class Conversions {
                 throw failedAt("[" + i + "].key", new IllegalArgumentException("duplicate key"));
             }
         }
-        return Collections.unmodifiableMap(map);
+        return wrapMap(map);
+    }
+
+    /** Returns an unmodifiable map that takes ownership of {@code entries}. */
+    public static <K, V> Map<K, V> wrapMap(Map<K, V> entries) {
+        return new DecodedMap<>(entries);
+    }
+
+    /** Returns an unmodifiable list that takes ownership of {@code elements}, which must be non-null values of {@code E}. */
+    @SuppressWarnings("unchecked") // Java cannot create an array of a generic element type, such as an OpenEnum.
+    public static <E> List<E> wrapList(Object[] elements) {
+        return ObjectList.wrap((E[]) elements);
     }
 
     private static int capacity(List<?> elements) {

@@ -1,6 +1,9 @@
 package dev.wirecord.record;
 
 import dev.wirecord.io.Output;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -25,7 +28,9 @@ import java.util.function.UnaryOperator;
  * before it, and {@link #partialBytes} returns how much of it is there. Bytes that are not a batch cause a {@link
  * dev.wirecord.error.CorruptBatchException} when iteration reaches them, not before.
  */
-public final class Records implements Iterable<RecordBatch> {
+public final class Records implements Iterable<RecordBatch>, Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     /** No batches. */
     public static final Records EMPTY = of(new byte[0]);
@@ -41,16 +46,24 @@ public final class Records implements Iterable<RecordBatch> {
     private final int length;
 
     /** The read-only buffer with the bytes, or null if they are in an accessible array. */
+    @SuppressWarnings("serial") // Java serialization writes a proxy, and Kryo skips transient fields.
     private final ByteBuffer foreign;
 
+    // Null for the default, which is recognized by identity and must survive Kryo's copy of this field.
+    @SuppressWarnings("serial")
     private final DecompressionLimits limits;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then sets the fields.
+    private Records() {
+        this(null, 0, 0);
+    }
 
     private Records(byte[] array, int start, int length, ByteBuffer foreign, DecompressionLimits limits) {
         this.array = array;
         this.start = start;
         this.length = length;
         this.foreign = foreign;
-        this.limits = limits;
+        this.limits = limits == DecompressionLimits.DEFAULT ? null : limits;
     }
 
     // Most programs never have such a buffer, and with a class in its signature that is not resolved, the JIT would not
@@ -60,7 +73,7 @@ public final class Records implements Iterable<RecordBatch> {
         this.start = start;
         this.length = length;
         this.foreign = null;
-        this.limits = DecompressionLimits.DEFAULT;
+        this.limits = null;
     }
 
     /**
@@ -209,7 +222,7 @@ public final class Records implements Iterable<RecordBatch> {
     public Records filter(Predicate<? super Record> predicate) {
         return new BatchRewriter(predicate, UnaryOperator.identity())
                 .rewrite(this)
-                .withLimits(limits);
+                .withLimits(limits());
     }
 
     /**
@@ -228,10 +241,15 @@ public final class Records implements Iterable<RecordBatch> {
      * @see Record#withHeaders
      */
     public Records map(UnaryOperator<Record> mapper) {
-        return new BatchRewriter(record -> true, mapper).rewrite(this).withLimits(limits);
+        return new BatchRewriter(record -> true, mapper).rewrite(this).withLimits(limits());
+    }
+
+    private DecompressionLimits limits() {
+        return limits == null ? DecompressionLimits.DEFAULT : limits;
     }
 
     private BatchWalk walk() {
+        DecompressionLimits limits = limits();
         if (foreign == null) {
             return new BatchWalk(array, start, length, limits);
         }
@@ -257,6 +275,29 @@ public final class Records implements Iterable<RecordBatch> {
     @Override
     public String toString() {
         return "Records[" + length + " bytes]";
+    }
+
+    private Object writeReplace() {
+        byte[] bytes = new byte[length];
+        buffer().get(bytes);
+        return new Serialized(bytes, limits == null, limits().maxBytes(), limits().maxRatio());
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        throw new InvalidObjectException("Records must be serialized as Records.Serialized");
+    }
+
+    /** The serialization proxy. Its name and components are stored data. */
+    private record Serialized(byte[] bytes, boolean defaultLimits, int maxBytes, int maxRatio) implements Serializable {
+
+        private Object readResolve() throws InvalidObjectException {
+            try {
+                Records records = of(bytes.clone());
+                return defaultLimits ? records : records.withLimits(new DecompressionLimits(maxBytes, maxRatio));
+            } catch (RuntimeException e) {
+                throw new InvalidObjectException("invalid Records: " + e);
+            }
+        }
     }
 
     private static final class Batches implements Iterator<RecordBatch> {

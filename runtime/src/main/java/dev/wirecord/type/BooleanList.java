@@ -5,7 +5,13 @@ public final class BooleanList extends ImmutableList<Boolean> {
 
     private static final BooleanList EMPTY = new BooleanList(new boolean[0]);
 
-    private final boolean[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient boolean[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private BooleanList() {}
 
     private BooleanList(boolean[] values) {
         this.values = values;
@@ -23,16 +29,33 @@ public final class BooleanList extends ImmutableList<Boolean> {
 
     /** The element at {@code index}, without a box. */
     public boolean getBoolean(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public Boolean get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private boolean[] values() {
+        boolean[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized boolean[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, boolean[]::new);
+        }
+        return values;
     }
 }

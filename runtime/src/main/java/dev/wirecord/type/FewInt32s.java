@@ -12,14 +12,23 @@ public final class FewInt32s extends Int32List {
     // Here and not in the superclass, which could not be initialized then while another thread initializes this class.
     static final FewInt32s NONE = new FewInt32s(0, 0, 0, 0);
 
-    private final int size;
-    private final int first;
-    private final int second;
-    private final int third;
+    private static final long serialVersionUID = 1L;
+
+    private transient byte size;
+    private transient int first;
+    private transient int second;
+    private transient int third;
+
+    // False in a list that Kryo has restored, until it is first read.
+    private transient boolean complete;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private FewInt32s() {}
 
     /** A list of {@code size} numbers; the others are 0. */
     FewInt32s(int size, int first, int second, int third) {
-        this.size = size;
+        this.size = (byte) size;
+        this.complete = true;
         this.first = first;
         this.second = second;
         this.third = third;
@@ -79,6 +88,24 @@ public final class FewInt32s extends Int32List {
 
     @Override
     public int size() {
+        if (!complete) {
+            complete = true;
+        }
         return size;
+    }
+
+    @Override
+    boolean isPending() {
+        return !complete && size < MOST;
+    }
+
+    @Override
+    void append(Object element) {
+        switch (size) {
+            case 0 -> first = (int) element;
+            case 1 -> second = (int) element;
+            default -> third = (int) element;
+        }
+        size++;
     }
 }

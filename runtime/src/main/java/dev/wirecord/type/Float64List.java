@@ -5,7 +5,13 @@ public final class Float64List extends ImmutableList<Double> {
 
     private static final Float64List EMPTY = new Float64List(new double[0]);
 
-    private final double[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient double[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private Float64List() {}
 
     private Float64List(double[] values) {
         this.values = values;
@@ -23,16 +29,33 @@ public final class Float64List extends ImmutableList<Double> {
 
     /** The element at {@code index}, without a box. */
     public double getDouble(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public Double get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private double[] values() {
+        double[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized double[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, double[]::new);
+        }
+        return values;
     }
 }

@@ -1,9 +1,10 @@
 package dev.wirecord.type;
 
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.AbstractCollection;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -20,7 +21,9 @@ import java.util.function.UnaryOperator;
  *
  * @param <E> the type of the elements
  */
-abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>, RandomAccess {
+abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>, RandomAccess, Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     @Override
     public final Iterator<E> iterator() {
@@ -65,11 +68,12 @@ abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>
     @Override
     public final List<E> subList(int from, int to) {
         Objects.checkFromToIndex(from, to, size());
-        List<E> part = new ArrayList<>(to - from);
+        @SuppressWarnings("unchecked") // The array stays inside the list.
+        E[] part = (E[]) new Object[to - from];
         for (int i = from; i < to; i++) {
-            part.add(get(i));
+            part[i - from] = get(i);
         }
-        return Collections.unmodifiableList(part);
+        return ObjectList.wrap(part);
     }
 
     @Override
@@ -101,6 +105,23 @@ abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>
     @Override
     public final E set(int index, E element) {
         throw immutable();
+    }
+
+    /** Throws, except while Kryo restores the list, as {@link PendingElements} describes. */
+    @Override
+    public final boolean add(E element) {
+        if (!isPending()) {
+            throw immutable();
+        }
+        append(element);
+        return true;
+    }
+
+    /** Returns whether Kryo has created the list, and nobody has read it yet. */
+    abstract boolean isPending();
+
+    void append(Object element) {
+        PendingElements.add(this, element);
     }
 
     @Override
@@ -158,7 +179,19 @@ abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>
         throw immutable();
     }
 
-    private static UnsupportedOperationException immutable() {
+    final Object writeReplace() {
+        return SerializedList.of(this);
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        readObjectNoData();
+    }
+
+    private void readObjectNoData() throws InvalidObjectException {
+        throw new InvalidObjectException("a list must be serialized as a SerializedList");
+    }
+
+    static UnsupportedOperationException immutable() {
         return new UnsupportedOperationException("the list is immutable");
     }
 

@@ -5,7 +5,13 @@ public final class Int16List extends ImmutableList<Short> {
 
     private static final Int16List EMPTY = new Int16List(new short[0]);
 
-    private final short[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient short[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private Int16List() {}
 
     private Int16List(short[] values) {
         this.values = values;
@@ -23,16 +29,33 @@ public final class Int16List extends ImmutableList<Short> {
 
     /** The element at {@code index}, without a box. */
     public short getShort(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public Short get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private short[] values() {
+        short[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized short[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, short[]::new);
+        }
+        return values;
     }
 }

@@ -11,6 +11,8 @@ import dev.wirecord.io.Output;
  */
 public abstract sealed class Int32List extends ImmutableList<Integer> permits FewInt32s, ManyInt32s {
 
+    private static final long serialVersionUID = 1L;
+
     Int32List() {}
 
     /** A list of {@code values}, which are copied. */

@@ -5,7 +5,13 @@ public final class Int64List extends ImmutableList<Long> {
 
     private static final Int64List EMPTY = new Int64List(new long[0]);
 
-    private final long[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient long[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private Int64List() {}
 
     private Int64List(long[] values) {
         this.values = values;
@@ -23,16 +29,33 @@ public final class Int64List extends ImmutableList<Long> {
 
     /** The element at {@code index}, without a box. */
     public long getLong(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public Long get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private long[] values() {
+        long[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized long[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, long[]::new);
+        }
+        return values;
     }
 }

@@ -5,7 +5,13 @@ public final class Int8List extends ImmutableList<Byte> {
 
     private static final Int8List EMPTY = new Int8List(new byte[0]);
 
-    private final byte[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient byte[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private Int8List() {}
 
     private Int8List(byte[] values) {
         this.values = values;
@@ -23,16 +29,33 @@ public final class Int8List extends ImmutableList<Byte> {
 
     /** The element at {@code index}, without a box. */
     public byte getByte(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public Byte get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private byte[] values() {
+        byte[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized byte[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, byte[]::new);
+        }
+        return values;
     }
 }

@@ -1,5 +1,7 @@
 package dev.wirecord.type;
 
+import java.io.InvalidObjectException;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +26,7 @@ public abstract class ListIndex<K, E> {
     private final List<E> elements;
 
     // Built whole before it is published; a race builds it twice at worst.
-    private volatile Map<K, List<E>> byKey;
+    private transient volatile Map<K, List<E>> byKey;
 
     /** An index of a list. */
     protected ListIndex(List<E> elements) {
@@ -55,6 +57,28 @@ public abstract class ListIndex<K, E> {
             byKey = known;
         }
         return known;
+    }
+
+    /**
+     * Returns the serialization proxy of a generated index. This class is not {@link Serializable} itself, so that the
+     * indexes of earlier releases still compile without warnings.
+     */
+    protected Object writeReplace() {
+        return new Serialized(getClass(), elements);
+    }
+
+    /** The serialization proxy. Its name and components are stored data. */
+    private record Serialized(Class<?> type, List<?> elements) implements Serializable {
+
+        private Object readResolve() throws InvalidObjectException {
+            try {
+                return type.asSubclass(ListIndex.class)
+                        .getMethod("of", List.class)
+                        .invoke(null, elements);
+            } catch (ReflectiveOperationException | RuntimeException e) {
+                throw new InvalidObjectException("cannot create an index of " + type + ": " + e);
+            }
+        }
     }
 
     /** Compares parts of a key; null comes first. */

@@ -7,7 +7,13 @@ import dev.wirecord.io.Output;
 /** More than {@link FewInt32s#MOST} numbers. */
 final class ManyInt32s extends Int32List {
 
-    private final int[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient int[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private ManyInt32s() {}
 
     /** A list over {@code values}, which nobody may change from now on. */
     ManyInt32s(int[] values) {
@@ -38,6 +44,7 @@ final class ManyInt32s extends Int32List {
 
     @Override
     public boolean isAt(Input in, int at) {
+        int[] values = values();
         for (int i = 0; i < values.length; i++) {
             if (values[i] != in.getInt32(at + i * Integer.BYTES)) {
                 return false;
@@ -48,16 +55,33 @@ final class ManyInt32s extends Int32List {
 
     @Override
     public int put(Output out, int at) {
-        return ArrayWriter.putInt32Array(out, at, values);
+        return ArrayWriter.putInt32Array(out, at, values());
     }
 
     @Override
     public int getInt(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private int[] values() {
+        int[] array = values;
+        return array != null ? array : complete();
+    }
+
+    private synchronized int[] complete() {
+        if (values == null) {
+            values = PendingElements.take(this, int[]::new);
+        }
+        return values;
     }
 }

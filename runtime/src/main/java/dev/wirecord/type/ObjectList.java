@@ -9,7 +9,13 @@ import java.util.List;
  */
 public final class ObjectList<E> extends ImmutableList<E> {
 
-    private final E[] values;
+    private static final long serialVersionUID = 1L;
+
+    // Null until a list that Kryo has restored is first read.
+    private transient E[] values;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then add.
+    private ObjectList() {}
 
     private ObjectList(E[] values) {
         this.values = values;
@@ -26,11 +32,29 @@ public final class ObjectList<E> extends ImmutableList<E> {
 
     @Override
     public E get(int index) {
-        return values[index];
+        return values()[index];
     }
 
     @Override
     public int size() {
-        return values.length;
+        return values().length;
+    }
+
+    @Override
+    boolean isPending() {
+        return values == null;
+    }
+
+    private E[] values() {
+        E[] array = values;
+        return array != null ? array : complete();
+    }
+
+    @SuppressWarnings("unchecked") // The array stays inside the list.
+    private synchronized E[] complete() {
+        if (values == null) {
+            values = (E[]) PendingElements.take(this, Object[]::new);
+        }
+        return values;
     }
 }

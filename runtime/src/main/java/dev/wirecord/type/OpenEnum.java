@@ -1,5 +1,6 @@
 package dev.wirecord.type;
 
+import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,11 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     private final @Nullable E constant;
     private final @Nullable String name;
     private final int code;
+
+    @SuppressWarnings("unused") // Kryo calls it, and then sets the fields.
+    private OpenEnum() {
+        this(null, null, 0);
+    }
 
     private OpenEnum(@Nullable E constant, @Nullable String name, int code) {
         this.constant = constant;
@@ -96,5 +102,12 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     @Override
     public String toString() {
         return constant != null ? constant.toString() : "unknown(" + (name != null ? name : code) + ")";
+    }
+
+    private Object readResolve() throws InvalidObjectException {
+        if ((constant != null ? 1 : 0) + (name != null ? 1 : 0) + (code != 0 ? 1 : 0) > 1) {
+            throw new InvalidObjectException("an OpenEnum must have only one of a constant, a name and a code");
+        }
+        return this;
     }
 }

@@ -9,17 +9,42 @@ import java.util.List;
 /** One tagged field or more. */
 final class SomeTaggedFields extends TaggedFields {
 
+    private static final long serialVersionUID = 1L;
+
+    @SuppressWarnings("serial") // Java serialization writes a proxy, and Kryo skips transient fields.
+    private final TaggedFieldArray fields;
+
     // The version in which the fields were read; 0 if the program created them.
     private final int readVersion;
 
-    private SomeTaggedFields(List<TaggedField> fields, int readVersion) {
-        super(fields);
+    @SuppressWarnings("unused") // Kryo calls it, and then sets the fields.
+    private SomeTaggedFields() {
+        this(null, 0);
+    }
+
+    private SomeTaggedFields(TaggedFieldArray fields, int readVersion) {
+        this.fields = fields;
         this.readVersion = readVersion;
     }
 
     /** Fields in ascending order of their tags. Declared as what everybody knows, so that few programs load this class. */
     static TaggedFields copyOf(Collection<TaggedField> fields, int readVersion) {
-        return new SomeTaggedFields(List.copyOf(fields), readVersion);
+        return new SomeTaggedFields(new TaggedFieldArray(fields), readVersion);
+    }
+
+    @Override
+    List<TaggedField> fields() {
+        return fields.toList();
+    }
+
+    @Override
+    public int size() {
+        return fields.count();
+    }
+
+    @Override
+    Object writeReplace() {
+        return new SerializedTaggedFields(fields(), readVersion);
     }
 
     @Override

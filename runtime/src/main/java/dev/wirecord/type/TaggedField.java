@@ -1,5 +1,6 @@
 package dev.wirecord.type;
 
+import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
@@ -10,7 +11,7 @@ import java.util.Objects;
  *     reads such a tag
  * @param data the bytes, read-only; equal data has equal bytes
  */
-public record TaggedField(int tag, ByteBuffer data) {
+public record TaggedField(int tag, ByteBuffer data) implements Serializable {
 
     /** The bytes are not copied, and must not be changed while they are in use. */
     public TaggedField {
@@ -34,5 +35,23 @@ public record TaggedField(int tag, ByteBuffer data) {
     @Override
     public ByteBuffer data() {
         return data.duplicate();
+    }
+
+    private Object writeReplace() {
+        byte[] bytes = new byte[data.remaining()];
+        data.get(0, bytes);
+        return new Serialized(tag, bytes);
+    }
+
+    /** The serialization proxy, because a buffer is not serializable. Its name and components are stored data. */
+    private record Serialized(int tag, byte[] data) implements Serializable {
+
+        Serialized {
+            data = data.clone();
+        }
+
+        private Object readResolve() {
+            return new TaggedField(tag, ByteBuffer.wrap(data));
+        }
     }
 }

@@ -3,6 +3,9 @@ package dev.wirecord.type;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.Iterator;
 import java.util.List;
 
@@ -15,15 +18,17 @@ import java.util.List;
  * structs share would count as true once any struct had some, and the JIT compiler would add that branch to every loop
  * over structs.
  */
-public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTaggedFields {
+public sealed class TaggedFields implements Iterable<TaggedField>, Serializable permits SomeTaggedFields {
 
     /** No unknown fields, as in almost every message. */
-    public static final TaggedFields EMPTY = new TaggedFields(List.of());
+    public static final TaggedFields EMPTY = new TaggedFields();
 
-    private final List<TaggedField> fields;
+    private static final long serialVersionUID = 1L;
 
-    TaggedFields(List<TaggedField> fields) {
-        this.fields = fields;
+    TaggedFields() {}
+
+    List<TaggedField> fields() {
+        return List.of();
     }
 
     /**
@@ -41,6 +46,10 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
      * @throws IllegalArgumentException when the tags are not in strictly ascending order
      */
     public static TaggedFields of(List<TaggedField> fields) {
+        return of(fields, 0);
+    }
+
+    static TaggedFields of(List<TaggedField> fields, int readVersion) {
         for (int i = 1; i < fields.size(); i++) {
             int tag = fields.get(i).tag();
             int previous = fields.get(i - 1).tag();
@@ -49,7 +58,7 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
                         + " follows tag " + Integer.toUnsignedString(previous));
             }
         }
-        return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields, 0);
+        return fields.isEmpty() ? EMPTY : SomeTaggedFields.copyOf(fields, readVersion);
     }
 
     /** Reads a whole tag section in which all fields are unknown. */
@@ -104,32 +113,44 @@ public sealed class TaggedFields implements Iterable<TaggedField> permits SomeTa
     /** How many fields there are. */
     public int size() {
         // Called whenever a struct with known tags is written, and almost none has unknown ones.
-        return isEmpty() ? 0 : fields.size();
+        return isEmpty() ? 0 : fields().size();
     }
 
     /** Whether there are none. */
     public boolean isEmpty() {
-        // EMPTY is the only instance without fields, and comparing references is faster than checking the list.
-        return this == EMPTY;
+        // Comparing references is faster than checking the list. Only Kryo makes copies of EMPTY.
+        return this == EMPTY || getClass() == TaggedFields.class;
     }
 
     @Override
     public Iterator<TaggedField> iterator() {
-        return fields.iterator();
+        return fields().iterator();
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof TaggedFields tagged && fields.equals(tagged.fields);
+        return other instanceof TaggedFields tagged && fields().equals(tagged.fields());
     }
 
     @Override
     public int hashCode() {
-        return fields.hashCode();
+        return fields().hashCode();
     }
 
     @Override
     public String toString() {
-        return fields.toString();
+        return fields().toString();
+    }
+
+    Object writeReplace() {
+        return new SerializedTaggedFields(List.of(), 0);
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        readObjectNoData();
+    }
+
+    private void readObjectNoData() throws InvalidObjectException {
+        throw new InvalidObjectException("tagged fields must be serialized as SerializedTaggedFields");
     }
 }

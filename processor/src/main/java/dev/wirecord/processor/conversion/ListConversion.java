@@ -6,7 +6,6 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
-import java.util.Collections;
 import java.util.List;
 
 /** A {@code List} whose elements are converted. Numbers pass through a primitive array, so that they are not boxed. */
@@ -39,9 +38,9 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
         String size = isPrimitive() ? "value.length" : "value.size()";
         CodeBlock converted = element.fromWire(CodeBlock.of(isPrimitive() ? "value[i]" : "value.get(i)"), scope);
         CodeBlock body = CodeBlock.builder()
-                .add(ElementLoops.newList(element.javaType(), "elements", size))
-                .add(ElementLoops.indexed(size, "", CodeBlock.of("elements.add($L)", converted)))
-                .addStatement("return $T.unmodifiableList(elements)", Collections.class)
+                .addStatement("$1T[] elements = new $1T[$2L]", Object.class, size)
+                .add(ElementLoops.indexed(size, "", CodeBlock.of("elements[i] = $L", converted)))
+                .addStatement("return $T.wrapList(elements)", CodeScope.CONVERSIONS)
                 .build();
         return CodeBlock.of(
                 "$N($L)",

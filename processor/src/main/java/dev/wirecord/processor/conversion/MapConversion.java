@@ -6,7 +6,6 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ public record MapConversion(TypeName javaType, ClassName entry, Conversion key, 
                         "duplicate key")
                 .endControlFlow()
                 .endControlFlow()
-                .addStatement("return $T.unmodifiableMap(map)", Collections.class)
+                .addStatement("return $T.wrapMap(map)", CodeScope.CONVERSIONS)
                 .build();
     }
 

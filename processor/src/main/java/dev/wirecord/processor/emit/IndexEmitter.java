@@ -59,7 +59,7 @@ public final class IndexEmitter {
         }
         TypeSpec.Builder type = first.type(constructor).addModifiers(Modifier.PUBLIC);
         later.forEach(each -> each.addTo(type));
-        return type;
+        return IndexSerialization.addTo(type);
     }
 
     /** Adds this index to the one of the first release. Its methods have new names: overloads could capture old calls. */
@@ -68,7 +68,7 @@ public final class IndexEmitter {
         TypeSpec nested = type(constructor())
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .build();
-        outer.addType(nested).addField(index, field, Modifier.PRIVATE, Modifier.FINAL);
+        outer.addType(nested).addField(IndexSerialization.nestedIndexField(index, field));
         for (MethodSpec method : nested.methodSpecs()) {
             if (method.name().startsWith("find")) {
                 String arguments = keys.stream().map(FieldModel::component).collect(Collectors.joining(", "));
@@ -92,6 +92,7 @@ public final class IndexEmitter {
                         named)
                 .addModifiers(Modifier.FINAL)
                 .superclass(ParameterizedTypeName.get(RuntimeNames.LIST_INDEX, keyType(), struct.className()))
+                .addMethod(IndexSerialization.kryoConstructor())
                 .addMethod(constructor.build())
                 .addMethod(of())
                 .addMethod(keyOf())
