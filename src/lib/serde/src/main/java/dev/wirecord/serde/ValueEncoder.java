@@ -10,19 +10,23 @@ import org.jspecify.annotations.Nullable;
 final class ValueEncoder<T> {
 
     private final MessageCodec<T> codec;
+    private final String versions;
     private final int fixedVersion;
     // Null for a fixed version, which then costs no interface call.
     private final @Nullable ToIntFunction<T> versionChoice;
 
-    private ValueEncoder(MessageCodec<T> codec, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
+    private ValueEncoder(
+            MessageCodec<T> codec, String versions, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
         this.codec = codec;
+        this.versions = versions;
         this.fixedVersion = fixedVersion;
         this.versionChoice = versionChoice;
     }
 
     static <T> ValueEncoder<T> of(MessageCodec<T> codec, int version) {
         Objects.requireNonNull(codec, "codec must not be null");
-        return new ValueEncoder<>(codec, codec.at(version).version(), null);
+        return new ValueEncoder<>(
+                codec, Integer.toString(version), codec.at(version).version(), null);
     }
 
     /** Parses a version or a range. Every integer is a fixed version, so "1" and "+1" differ from "1-1" and "1+". */
@@ -34,7 +38,7 @@ final class ValueEncoder<T> {
             return of(codec, Integer.parseInt(text));
         } catch (NumberFormatException notAnInteger) {
             Versions range = parseRange(text);
-            return new ValueEncoder<>(codec, range.lowest(), codec.lowestVersionIn(range));
+            return new ValueEncoder<>(codec, text, range.lowest(), codec.lowestVersionIn(range));
         }
     }
 
@@ -46,6 +50,15 @@ final class ValueEncoder<T> {
                     "versions must be a range such as \"1+\" or \"1-2\", or a single version, but was \"" + text + "\"",
                     e);
         }
+    }
+
+    MessageCodec<T> codec() {
+        return codec;
+    }
+
+    /** Returns the versions as they were given, so that an open range stays open for a later generation of the record. */
+    String versions() {
+        return versions;
     }
 
     Class<T> recordType() {

@@ -2,6 +2,10 @@ package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnknownApiException;
+import java.io.InvalidObjectException;
+import java.io.NotSerializableException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
@@ -15,23 +19,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deserializes every version of a record with {@link MessageCodec#decodeDetached}. Null stays null, and any
- * failure is a {@link SerializationException}. A result never shares memory with the input. Thread-safe.
+ * failure is a {@link SerializationException}. A result never shares memory with the input. Thread-safe and
+ * serializable.
  *
  * @param <T> the record
  */
 @SuppressWarnings("exports") // JSpecify is not needed at run time.
-public final class WirecordDeserializer<T> implements Deserializer<T> {
+public final class WirecordDeserializer<T> implements Deserializer<T>, Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     private final boolean configurable;
-    private volatile @Nullable MessageCodec<T> codec;
+    private transient volatile @Nullable MessageCodec<T> codec;
 
     /** Creates a deserializer that gets its record class from {@link #configure}. */
     public WirecordDeserializer() {
         this.configurable = true;
     }
 
-    private WirecordDeserializer(MessageCodec<T> codec) {
-        this.configurable = false;
+    private WirecordDeserializer(@Nullable MessageCodec<T> codec, boolean configurable) {
+        this.configurable = configurable;
         this.codec = codec;
     }
 
@@ -46,7 +53,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T> {
 
     /** Returns a deserializer for a codec's record, without a {@code ServiceLoader} lookup. */
     public static <T> WirecordDeserializer<T> of(MessageCodec<T> codec) {
-        return new WirecordDeserializer<>(Objects.requireNonNull(codec, "codec must not be null"));
+        return new WirecordDeserializer<>(
+                Objects.requireNonNull(codec, "codec must not be null"), /* configurable= */ false);
     }
 
     /**
@@ -93,6 +101,23 @@ public final class WirecordDeserializer<T> implements Deserializer<T> {
             byte[] data = Arrays.copyOfRange(array, offset, offset + length);
             throw Failures.deserializing(
                     topic, e, current == null ? Optional.empty() : ForeignFormats.detect(current, headers, data));
+        }
+    }
+
+    private Object writeReplace() throws NotSerializableException {
+        return new Serialized(SerializedCodec.of(codec), configurable);
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        throw new InvalidObjectException(
+                "a WirecordDeserializer must be serialized as WirecordDeserializer.Serialized");
+    }
+
+    /** The serialization proxy. Its name and components are stored data. */
+    private record Serialized(@Nullable SerializedCodec codec, boolean configurable) implements Serializable {
+
+        private Object readResolve() throws InvalidObjectException {
+            return new WirecordDeserializer<>(codec == null ? null : codec.resolve(), configurable);
         }
     }
 }

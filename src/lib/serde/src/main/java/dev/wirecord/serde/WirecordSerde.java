@@ -3,7 +3,11 @@ package dev.wirecord.serde;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
@@ -11,14 +15,16 @@ import org.apache.kafka.common.serialization.Serializer;
 
 /**
  * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@link #of(Class, String)},
- * or name this class in a client's configs together with the configs below. Thread-safe.
+ * or name this class in a client's configs together with the configs below. Thread-safe and serializable.
  *
  * <p>The versions to write have no default. With a range, a value that uses no new field keeps its bytes when the record
  * gains a version: old readers still read it, keys keep their partition, and joins keep matching.
  *
  * @param <T> the record
  */
-public final class WirecordSerde<T> implements Serde<T> {
+public final class WirecordSerde<T> implements Serde<T>, Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     /** The config for the record class of keys: a {@code Class} or its name. */
     public static final String KEY_CLASS_CONFIG = "wirecord.key.class";
@@ -32,15 +38,15 @@ public final class WirecordSerde<T> implements Serde<T> {
     /** The config for the version range or single version in which values are written. Deserializers do not need it. */
     public static final String VALUE_VERSION_CONFIG = "wirecord.value.version";
 
-    private final Serializer<T> serializer;
-    private final Deserializer<T> deserializer;
+    private final WirecordSerializer<T> serializer;
+    private final WirecordDeserializer<T> deserializer;
 
     /** Creates a serde that gets its record class and versions from {@link #configure}. */
     public WirecordSerde() {
         this(WirecordSerializer.forSerde(), new WirecordDeserializer<>());
     }
 
-    private WirecordSerde(Serializer<T> serializer, Deserializer<T> deserializer) {
+    private WirecordSerde(WirecordSerializer<T> serializer, WirecordDeserializer<T> deserializer) {
         this.serializer = serializer;
         this.deserializer = deserializer;
     }
@@ -108,5 +114,27 @@ public final class WirecordSerde<T> implements Serde<T> {
     @Override
     public Deserializer<T> deserializer() {
         return deserializer;
+    }
+
+    private Object writeReplace() {
+        return new Serialized<>(serializer, deserializer);
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        throw new InvalidObjectException("a WirecordSerde must be serialized as WirecordSerde.Serialized");
+    }
+
+    /** The serialization proxy. Its name and components are stored data. */
+    private record Serialized<T>(WirecordSerializer<T> serializer, WirecordDeserializer<T> deserializer)
+            implements Serializable {
+
+        Serialized {
+            Objects.requireNonNull(serializer, "serializer must not be null");
+            Objects.requireNonNull(deserializer, "deserializer must not be null");
+        }
+
+        private Object readResolve() {
+            return new WirecordSerde<>(serializer, deserializer);
+        }
     }
 }

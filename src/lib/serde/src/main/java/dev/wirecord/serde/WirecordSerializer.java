@@ -3,6 +3,10 @@ package dev.wirecord.serde;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import java.io.InvalidObjectException;
+import java.io.NotSerializableException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -10,16 +14,19 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes records with {@link MessageCodec#encodeWithVersion}, in a version range or in one fixed version. Thread-safe.
+ * Serializes records with {@link MessageCodec#encodeWithVersion}, in a version range or in one fixed version. Thread-safe
+ * and serializable.
  *
  * @param <T> the record
  */
 @SuppressWarnings("exports") // JSpecify is not needed at run time.
-public final class WirecordSerializer<T> implements Serializer<T> {
+public final class WirecordSerializer<T> implements Serializer<T>, Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     private final boolean configurable;
     private final boolean passesBytesThrough;
-    private volatile @Nullable ValueEncoder<T> encoder;
+    private transient volatile @Nullable ValueEncoder<T> encoder;
 
     /**
      * Creates a serializer that gets its record class and versions from {@link #configure}. Unlike one from {@code of} or
@@ -31,7 +38,11 @@ public final class WirecordSerializer<T> implements Serializer<T> {
     }
 
     private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean passesBytesThrough) {
-        this.configurable = encoder == null;
+        this(encoder, /* configurable= */ encoder == null, passesBytesThrough);
+    }
+
+    private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean configurable, boolean passesBytesThrough) {
+        this.configurable = configurable;
         this.passesBytesThrough = passesBytesThrough;
         this.encoder = encoder;
     }
@@ -117,6 +128,36 @@ public final class WirecordSerializer<T> implements Serializer<T> {
             return SerdeConfigs.requireConfigured(current).encode(data);
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
+        }
+    }
+
+    private Object writeReplace() throws NotSerializableException {
+        ValueEncoder<T> current = encoder;
+        return current == null
+                ? new Serialized(null, "", configurable, passesBytesThrough)
+                : new Serialized(
+                        SerializedCodec.of(current.codec()), current.versions(), configurable, passesBytesThrough);
+    }
+
+    private void readObject(ObjectInputStream in) throws InvalidObjectException {
+        throw new InvalidObjectException("a WirecordSerializer must be serialized as WirecordSerializer.Serialized");
+    }
+
+    /** The serialization proxy. Its name and components are stored data. */
+    private record Serialized(
+            @Nullable SerializedCodec codec, String versions, boolean configurable, boolean passesBytesThrough)
+            implements Serializable {
+
+        private Object readResolve() throws InvalidObjectException {
+            try {
+                ValueEncoder<?> encoder = codec == null ? null : ValueEncoder.of(codec.resolve(), versions);
+                return new WirecordSerializer<>(encoder, configurable, passesBytesThrough);
+            } catch (RuntimeException e) {
+                InvalidObjectException error =
+                        new InvalidObjectException("cannot restore a WirecordSerializer: " + e.getMessage());
+                error.initCause(e);
+                throw error;
+            }
         }
     }
 }
