@@ -12,22 +12,26 @@ final class Failures {
 
     static SerializationException serializing(@Nullable String topic, Exception cause) {
         return new SerializationException(
-                "Failed to serialize data for topic " + topic + ": " + describe(cause), cause);
+                "Failed to serialize data" + where("for", topic) + ": " + describe(cause), cause);
     }
 
     static ClassCastException wrongClass(@Nullable String topic, Class<?> recordType, Object data) {
         String advice = data instanceof byte[]
                 ? ". Only a WirecordSerializer that is created from configs, outside a serde, passes byte[] through"
                 : "";
-        return new ClassCastException("Failed to serialize data for topic " + topic + ": expected "
+        return new ClassCastException("Failed to serialize data" + where("for", topic) + ": expected "
                 + recordType.getName() + ", but was " + data.getClass().getTypeName() + advice);
     }
 
     static SerializationException deserializing(@Nullable String topic, Exception cause, Optional<String> likelyCause) {
         return new SerializationException(
-                "Failed to deserialize data from topic " + topic + ": " + describe(cause)
+                "Failed to deserialize data" + where("from", topic) + ": " + describe(cause)
                         + likelyCause.map(text -> ". Likely cause: " + text).orElse(""),
                 cause);
+    }
+
+    private static String where(String preposition, @Nullable String topic) {
+        return topic == null ? "" : " " + preposition + " topic " + topic;
     }
 
     // An exception from a record's constructor may have no message, so its class is included.
