@@ -36,6 +36,7 @@
     <module>src/lib/netty</module>
     <module>src/lib/junit</module>
     <module>src/lib/serde</module>
+    <module>src/lib/flink</module>
     <module>src/lib/testing</module>
     <module>src/it/api</module>
     <module>src/it/properties</module>
@@ -67,6 +68,10 @@
     <compile-testing.version>0.24.0</compile-testing.version>
     <!-- Runs on Java 17, as the tests do. -->
     <ecj.version>3.40.0</ecj.version>
+    <flink.version>2.2.1</flink.version>
+    <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
+    <!-- The version that the connector has. Its exactly-once sink calls internals that kafka.version lacks. -->
+    <flink-kafka-clients.version>4.2.0</flink-kafka-clients.version>
     <!-- Of the versions that have what tests need, this is the smallest. -->
     <gradle.version>5.6</gradle.version>
     <jackson.version>2.23.1</jackson.version>
@@ -157,6 +162,11 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-serde</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-flink</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

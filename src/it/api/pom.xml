@@ -58,6 +58,17 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-flink</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-core</artifactId>
+      <version>${flink.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-json</artifactId>
       <scope>test</scope>
     </dependency>

@@ -75,6 +75,11 @@
       </dependency>
       <dependency>
         <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-flink</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-json</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.flink.WirecordTypeInfo;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.junit.FaultSweep;
 import dev.wirecord.kafka.KafkaCodecs;
@@ -63,6 +64,11 @@ class ApiTest {
     @Test
     void serde() throws IOException {
         check("serde.txt", describe(WirecordSerde.class, Members::of));
+    }
+
+    @Test
+    void flink() throws IOException {
+        check("flink.txt", describe(WirecordTypeInfo.class, Members::of));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The types that a module offers to programs: the public ones in the packages that it exports. */
@@ -52,23 +53,30 @@ final class PublicTypes {
     }
 
     private static List<Class<?>> in(Path root) throws IOException {
-        ModuleDescriptor module;
-        try (InputStream descriptor = Files.newInputStream(root.resolve("module-info.class"))) {
-            module = ModuleDescriptor.read(descriptor);
-        }
-        List<String> exported = module.exports().stream()
-                .filter(each -> !each.isQualified())
-                .map(Exports::source)
-                .toList();
+        Predicate<String> exported = exportedPackages(root);
         try (Stream<Path> files = Files.walk(root)) {
             return files.map(file -> root.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
                     .map(file ->
                             file.substring(0, file.length() - ".class".length()).replaceAll("[/\\\\]", "."))
-                    .filter(name -> exported.contains(name.substring(0, name.lastIndexOf('.'))))
+                    .filter(name -> exported.test(name.substring(0, name.lastIndexOf('.'))))
                     .<Class<?>>map(PublicTypes::load)
                     .filter(PublicTypes::isPublic)
                     .toList();
+        }
+    }
+
+    /** A jar without a module descriptor offers all of its packages. */
+    private static Predicate<String> exportedPackages(Path root) throws IOException {
+        Path file = root.resolve("module-info.class");
+        if (!Files.exists(file)) {
+            return name -> true;
+        }
+        try (InputStream descriptor = Files.newInputStream(file)) {
+            return ModuleDescriptor.read(descriptor).exports().stream()
+                    .filter(each -> !each.isQualified())
+                    .map(Exports::source)
+                    .toList()::contains;
         }
     }
 

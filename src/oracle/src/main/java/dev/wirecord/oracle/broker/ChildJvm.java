@@ -1,5 +1,6 @@
 package dev.wirecord.oracle.broker;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -54,7 +55,10 @@ final class ChildJvm {
 
     /** Surefire may start its JVM with a jar that is nothing but a manifest and name the real class path elsewhere. */
     private static String testClassPath() {
-        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        String tests = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        // For a module whose tests need another kafka-clients than the broker does.
+        String first = System.getProperty("wirecord.childJvm.firstJar");
+        return first == null ? tests : first + File.pathSeparator + tests;
     }
 
     Process process() {

@@ -1,0 +1,218 @@
+package dev.wirecord.flink;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.schema.Versions;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.apache.flink.core.memory.DataInputView;
+import org.apache.flink.core.memory.DataOutputView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes values with their codec. Thread-safe.
+ *
+ * <p>The format is stored data: an unsigned varint length, then that many bytes of {@link MessageCodec#encodeWithVersion}.
+ * The length 0 stands for null.
+ */
+final class CodecSerializer<T> extends TypeSerializer<T> {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient MessageCodec<T> codec;
+    private final transient String versions;
+    private final transient Versions written;
+    private final transient ToIntFunction<T> versionChoice;
+
+    private CodecSerializer(MessageCodec<T> codec, String versions) {
+        this.codec = codec;
+        this.versions = versions;
+        Versions range = Versions.parse(versions);
+        // As in the serde, "1" differs from "1-1", and also works with the codecs of earlier releases.
+        if (versions.chars().allMatch(Character::isDigit)) {
+            int version = codec.at(range.lowest()).version();
+            this.versionChoice = value -> version;
+        } else {
+            this.versionChoice = codec.lowestVersionIn(range);
+        }
+        int highest = codec.versions().highest();
+        this.written = range.isOpen() ? Versions.range(range.lowest(), hasDraft(codec) ? highest - 1 : highest) : range;
+    }
+
+    static <T> CodecSerializer<T> of(Class<T> recordType) {
+        MessageCodec<T> codec = codecOf(recordType);
+        int lowest = codec.versions().lowest();
+        boolean isOnlyDraft = lowest == codec.versions().highest() && hasDraft(codec);
+        return new CodecSerializer<>(codec, isOnlyDraft ? lowest + "-" + lowest : lowest + "+");
+    }
+
+    static <T> CodecSerializer<T> of(Class<T> recordType, String versions) {
+        return of(codecOf(recordType), versions);
+    }
+
+    static <T> CodecSerializer<T> of(MessageCodec<T> codec, String versions) {
+        return new CodecSerializer<>(
+                codec,
+                Objects.requireNonNull(versions, "versions must not be null").trim());
+    }
+
+    /** Finds a codec with the record's class loader, because Flink's own does not see the job's jar. */
+    static <T> MessageCodec<T> codecOf(Class<T> recordType) {
+        Objects.requireNonNull(recordType, "recordType must not be null");
+        return CodecRegistry.load(recordType.getClassLoader()).codec(recordType);
+    }
+
+    // A schema marks drafts only for requests, but no open range can start at one.
+    private static boolean hasDraft(MessageCodec<?> codec) {
+        try {
+            codec.lowestVersionIn(Versions.from(codec.versions().highest()));
+            return false;
+        } catch (UnsupportedVersionException e) {
+            return true;
+        }
+    }
+
+    MessageCodec<T> codec() {
+        return codec;
+    }
+
+    /** Returns the closed range of the versions that this serializer may write. */
+    Versions written() {
+        return written;
+    }
+
+    private byte[] encode(T value) {
+        return codec.encodeWithVersion(value, versionChoice.applyAsInt(value));
+    }
+
+    @Override
+    public void serialize(@Nullable T value, DataOutputView out) throws IOException {
+        if (value == null) {
+            writeLength(0, out);
+        } else {
+            byte[] bytes = encode(value);
+            writeLength(bytes.length, out);
+            out.write(bytes);
+        }
+    }
+
+    @Override
+    public @Nullable T deserialize(DataInputView in) throws IOException {
+        int length = readLength(in);
+        if (length == 0) {
+            return null;
+        }
+        // A new array each time, because components of the value can be views of it.
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return codec.decodeWithVersion(bytes);
+    }
+
+    @Override
+    public @Nullable T deserialize(@Nullable T reuse, DataInputView in) throws IOException {
+        return deserialize(in);
+    }
+
+    /**
+     * Copies through the codec. A record can hold arrays and other mutable objects, and a chained operator must see the same
+     * value as one behind the network, such as an {@code Instant} that is truncated to milliseconds.
+     */
+    @Override
+    public @Nullable T copy(@Nullable T value) {
+        return value == null ? null : codec.decodeWithVersion(encode(value));
+    }
+
+    @Override
+    public @Nullable T copy(@Nullable T value, @Nullable T reuse) {
+        return copy(value);
+    }
+
+    @Override
+    public void copy(DataInputView in, DataOutputView out) throws IOException {
+        // Not out.write(in, length), for which a DataOutputSerializer does not grow.
+        byte[] bytes = new byte[readLength(in)];
+        in.readFully(bytes);
+        writeLength(bytes.length, out);
+        out.write(bytes);
+    }
+
+    private static void writeLength(int length, DataOutputView out) throws IOException {
+        int rest = length;
+        for (; rest >= 0x80; rest >>>= 7) {
+            out.writeByte(rest | 0x80);
+        }
+        out.writeByte(rest);
+    }
+
+    private static int readLength(DataInputView in) throws IOException {
+        long length = 0;
+        for (int shift = 0; shift < Integer.SIZE; shift += 7) {
+            int next = in.readUnsignedByte();
+            length |= (next & 0x7fL) << shift;
+            if (next < 0x80 && length <= Integer.MAX_VALUE) {
+                return (int) length;
+            }
+        }
+        throw new IOException("corrupt data: the length of a value must be a non-negative int32");
+    }
+
+    @Override
+    public boolean isImmutableType() {
+        return false;
+    }
+
+    @Override
+    public TypeSerializer<T> duplicate() {
+        return this;
+    }
+
+    /** Returns null, because a record's constructor may reject defaults, and this serializer reuses no instances. */
+    @Override
+    public @Nullable T createInstance() {
+        return null;
+    }
+
+    @Override
+    public int getLength() {
+        return -1;
+    }
+
+    @Override
+    public TypeSerializerSnapshot<T> snapshotConfiguration() {
+        return new WirecordSerializerSnapshot<>(this);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof CodecSerializer<?> that
+                && codec.recordType().equals(that.codec.recordType())
+                && versions.equals(that.versions);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(codec.recordType().getName(), versions);
+    }
+
+    @Override
+    public String toString() {
+        return "Wirecord<" + codec.recordType().getName() + ", versions " + versions + ">";
+    }
+
+    private Object writeReplace() {
+        return new Serialized(codec.recordType(), versions);
+    }
+
+    /** The serialization proxy in job graphs. Its name and components are stored data. */
+    private record Serialized(Class<?> recordType, String versions) implements Serializable {
+
+        private Object readResolve() {
+            return of(recordType, versions);
+        }
+    }
+}

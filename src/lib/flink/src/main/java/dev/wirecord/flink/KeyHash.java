@@ -1,0 +1,86 @@
+package dev.wirecord.flink;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Detects that the hash codes of a key record have changed. Flink assigns key groups by {@code hashCode}, and a record's
+ * implicit one changes with its components, so a restored job would silently miss its state.
+ */
+final class KeyHash {
+
+    private KeyHash() {}
+
+    /** Returns the component types of each record with an implicit {@code hashCode}, by path. Snapshots store the result. */
+    static SortedMap<String, String> inputsOf(Class<?> recordType) {
+        SortedMap<String, String> inputs = new TreeMap<>();
+        add(inputs, "", recordType, new HashSet<>());
+        return inputs;
+    }
+
+    static boolean differ(Map<String, String> stored, Map<String, String> current) {
+        boolean lostOwnMethod = current.containsKey("") && !stored.containsKey("");
+        return lostOwnMethod
+                || current.entrySet().stream()
+                        .anyMatch(entry ->
+                                !entry.getValue().equals(stored.getOrDefault(entry.getKey(), entry.getValue())));
+    }
+
+    /**
+     * Returns whether a state backend is checking the serializer of its keys. Flink's API does not tell a snapshot its role,
+     * and rejecting every role would also reject the keys of a {@code MapState}, whose hash codes do not matter. If Flink
+     * renames the method, only this safeguard is lost.
+     */
+    static boolean isRestoringKeys() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(
+                        frame -> frame.getMethodName().equals("setPreviousSerializerSnapshotForRestoredState")));
+    }
+
+    private static void add(Map<String, String> inputs, String path, Type type, Set<Type> enclosing) {
+        if (!enclosing.add(type)) {
+            return;
+        }
+        if (type instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            for (int i = 0; i < arguments.length; i++) {
+                add(inputs, path + "<" + i, arguments[i], enclosing);
+            }
+        } else if (type instanceof Class<?> union && union.isInterface() && union.isSealed()) {
+            for (Class<?> each : union.getPermittedSubclasses()) {
+                add(inputs, path + ":" + each.getSimpleName(), each, enclosing);
+            }
+        } else if (type instanceof Class<?> struct && struct.isRecord() && hasImplicitHashCode(struct)) {
+            RecordComponent[] components = struct.getRecordComponents();
+            inputs.put(path, Arrays.stream(components).map(KeyHash::typeOf).collect(Collectors.joining(",")));
+            for (int i = 0; i < components.length; i++) {
+                add(inputs, path + "." + i, components[i].getGenericType(), enclosing);
+            }
+        }
+        enclosing.remove(type);
+    }
+
+    // The names of the user's types do not enter a hash code.
+    private static String typeOf(RecordComponent component) {
+        Class<?> type = component.getType();
+        return type.isRecord() || type.isEnum() || (type.isInterface() && type.isSealed()) ? "?" : type.getName();
+    }
+
+    // Compilers make the implicit method final.
+    private static boolean hasImplicitHashCode(Class<?> record) {
+        try {
+            return Modifier.isFinal(record.getMethod("hashCode").getModifiers());
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError("every class has hashCode", e);
+        }
+    }
+}

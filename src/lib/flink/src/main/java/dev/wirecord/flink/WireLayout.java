@@ -1,0 +1,100 @@
+package dev.wirecord.flink;
+
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/**
+ * Describes the bytes of a message's versions, to tell whether another generation can read them. Paths have positions and
+ * tags instead of names, because fields can be renamed. The entries are stored in snapshots, so their text must not change.
+ */
+final class WireLayout {
+
+    private static final String CODE = " code ";
+
+    private final MessageSchema schema;
+    private final SortedMap<String, String> entries = new TreeMap<>();
+
+    // The paths of the enums and sealed interfaces that cannot write back an unknown code.
+    private final Set<String> closed = new HashSet<>();
+
+    WireLayout(MessageSchema schema, Versions versions) {
+        this.schema = schema;
+        for (int version = versions.lowest(); version <= versions.highest(); version++) {
+            addStruct("version " + version, schema.body(), version);
+        }
+    }
+
+    SortedMap<String, String> entries() {
+        return entries;
+    }
+
+    /** Returns why this layout cannot read data that has the stored one. A tag that only one side has is no conflict. */
+    Optional<String> conflictWith(SortedMap<String, String> stored) {
+        for (Map.Entry<String, String> entry : stored.entrySet()) {
+            String path = entry.getKey();
+            String current = entries.get(path);
+            if (current != null && !current.equals(entry.getValue())) {
+                return Optional.of(
+                        path + " is " + entry.getValue() + " in the state, but " + current + " in the record");
+            }
+            int code = path.indexOf(CODE);
+            if (current == null && code >= 0 && closed.contains(path.substring(0, code))) {
+                return Optional.of("the state may have " + path + ", which the record lacks");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void addStruct(String path, StructSchema struct, int messageVersion) {
+        // A common struct keeps the layout of its last version.
+        int version = Math.min(messageVersion, struct.versions().highest());
+        StringJoiner positional = new StringJoiner(", ", schema.isFlexible(version) ? "flexible {" : "{", "}");
+        int position = 0;
+        for (FieldSchema field : struct.fields()) {
+            if (field.isTagged(version)) {
+                String tagPath = path + " tag " + field.tag();
+                entries.put(tagPath + " type", typeOf(field, version));
+                addContent(tagPath, field, version);
+            } else if (field.isPositional(version)) {
+                positional.add(typeOf(field, version));
+                addContent(path + " field " + position++, field, version);
+            }
+        }
+        entries.put(path, positional.toString());
+    }
+
+    private void addContent(String path, FieldSchema field, int version) {
+        LogicalType type = LogicalType.of(field);
+        if (type.kind() == LogicalType.Kind.ENUM || type.kind() == LogicalType.Kind.UNION) {
+            type.codes().keySet().forEach(code -> entries.put(path + CODE + code, ""));
+            type.names().forEach(name -> entries.put(path + CODE + name, ""));
+            if (type.unknown() == LogicalType.Unknown.PRESERVED) {
+                entries.put(path + CODE + "(unknown)", "");
+            } else {
+                closed.add(path);
+            }
+        }
+        StructSchema struct = field.struct();
+        if (struct != null) {
+            addStruct(path, struct, version);
+        }
+    }
+
+    private static String typeOf(FieldSchema field, int version) {
+        String type = field.struct() == null
+                ? field.type().kafkaName()
+                : field.type() instanceof ArrayType ? "[]struct" : "struct";
+        return field.isNullable(version) ? "nullable " + type : type;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.wirecord.flink;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.schema.Versions;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.api.common.typeutils.TypeSerializerSchemaCompatibility;
+import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.apache.flink.core.memory.DataInputView;
+import org.apache.flink.core.memory.DataOutputView;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Describes the serializer of {@link WirecordTypeInfo} in checkpoints and savepoints. Programs do not need this class; it is
+ * public because Flink creates it by name.
+ *
+ * @param <T> the record
+ */
+public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapshot<T> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WirecordSerializerSnapshot.class);
+
+    // The name of this class and every format are stored data.
+    private static final int FORMAT = 1;
+
+    private String className = "";
+    private String messageName = "";
+    private Versions versions = Versions.NONE;
+    private SortedMap<String, String> layout = new TreeMap<>();
+    private SortedMap<String, String> hashInputs = new TreeMap<>();
+
+    // The codec of the running generation; null if the job has none for the stored record.
+    private @Nullable MessageCodec<?> codec;
+
+    /** Creates an empty snapshot; Flink calls this, and then {@link #readSnapshot}. */
+    public WirecordSerializerSnapshot() {}
+
+    WirecordSerializerSnapshot(CodecSerializer<T> serializer) {
+        MessageCodec<T> current = serializer.codec();
+        this.codec = current;
+        this.className = current.recordType().getName();
+        this.messageName = current.name();
+        this.versions = serializer.written();
+        this.layout = new WireLayout(current.schema(), versions).entries();
+        this.hashInputs = KeyHash.inputsOf(current.recordType());
+    }
+
+    @Override
+    public int getCurrentVersion() {
+        return FORMAT;
+    }
+
+    @Override
+    public void writeSnapshot(DataOutputView out) throws IOException {
+        out.writeUTF(className);
+        out.writeUTF(messageName);
+        out.writeShort(versions.lowest());
+        out.writeShort(versions.highest());
+        writeMap(layout, out);
+        writeMap(hashInputs, out);
+    }
+
+    @Override
+    public void readSnapshot(int format, DataInputView in, ClassLoader userCodeClassLoader) throws IOException {
+        if (format != FORMAT) {
+            throw new IOException("the serializer snapshot has format " + format
+                    + ", but this release of wirecord-flink reads only format " + FORMAT);
+        }
+        className = in.readUTF();
+        messageName = in.readUTF();
+        versions = Versions.range(in.readShort(), in.readShort());
+        layout = readMap(in);
+        hashInputs = readMap(in);
+        codec = findCodec(userCodeClassLoader);
+    }
+
+    private static void writeMap(SortedMap<String, String> map, DataOutputView out) throws IOException {
+        out.writeInt(map.size());
+        for (Map.Entry<String, String> entry : map.entrySet()) {
+            out.writeUTF(entry.getKey());
+            out.writeUTF(entry.getValue());
+        }
+    }
+
+    private static SortedMap<String, String> readMap(DataInputView in) throws IOException {
+        SortedMap<String, String> map = new TreeMap<>();
+        for (int count = in.readInt(); count > 0; count--) {
+            map.put(in.readUTF(), in.readUTF());
+        }
+        return map;
+    }
+
+    private @Nullable MessageCodec<?> findCodec(ClassLoader loader) {
+        try {
+            try {
+                return CodecSerializer.codecOf(Class.forName(className, false, loader));
+            } catch (ClassNotFoundException renamedOrMoved) {
+                return CodecRegistry.load(loader).codec(messageName);
+            }
+        } catch (KafkaCodecException e) {
+            LOG.warn("Found no codec for the state of {}: {}", className, e.getMessage());
+            return null;
+        }
+    }
+
+    /**
+     * Returns a serializer that reads the state with the running generation of the record.
+     *
+     * @throws IllegalStateException if that generation cannot read the state
+     */
+    @Override
+    @SuppressWarnings("unchecked") // T stands for the running generation of the record.
+    public TypeSerializer<T> restoreSerializer() {
+        // The heap backend reads all state before it checks compatibility.
+        MessageCodec<?> current = codec;
+        if (current == null) {
+            throw new IllegalStateException(describe(noCodec()));
+        }
+        conflictWith(current).ifPresent(reason -> {
+            throw new IllegalStateException(describe(reason));
+        });
+        return (TypeSerializer<T>) CodecSerializer.of(current, versions.toString());
+    }
+
+    @Override
+    public TypeSerializerSchemaCompatibility<T> resolveSchemaCompatibility(TypeSerializerSnapshot<T> oldSnapshot) {
+        if (!(oldSnapshot instanceof WirecordSerializerSnapshot<T> old)) {
+            return incompatible(describe("it was written by another serializer, "
+                    + oldSnapshot.getClass().getName()));
+        }
+        if (codec == null || old.codec == null) {
+            return incompatible(old.describe(old.noCodec()));
+        }
+        // The heap backend has already restored instances of the old snapshot's class.
+        if (!old.codec.recordType().getName().equals(codec.recordType().getName())) {
+            return incompatible(old.describe("the job declares it as " + className));
+        }
+        Optional<String> conflict = old.conflictWith(codec);
+        if (conflict.isPresent()) {
+            return incompatible(old.describe(conflict.get()));
+        }
+        if (KeyHash.differ(old.hashInputs, hashInputs) && KeyHash.isRestoringKeys()) {
+            return incompatible(
+                    old.describe("it is a keyBy key whose components have changed, and with them its hash codes."
+                            + " Declare a hashCode() that returns the old values"));
+        }
+        // Otherwise equal values would get other bytes, or the next snapshot would not list all versions in the state.
+        boolean keepsBytes = versions.lowest() == old.versions.lowest() && versions.contains(old.versions);
+        return keepsBytes
+                ? TypeSerializerSchemaCompatibility.compatibleAsIs()
+                : TypeSerializerSchemaCompatibility.compatibleAfterMigration();
+    }
+
+    /** Returns why a codec cannot read the state that this snapshot describes. */
+    private Optional<String> conflictWith(MessageCodec<?> current) {
+        if (!current.versions().contains(versions)) {
+            return Optional.of(
+                    "the state may have versions " + versions + ", but the record has versions " + current.versions());
+        }
+        return new WireLayout(current.schema(), versions).conflictWith(layout);
+    }
+
+    private String noCodec() {
+        return "the job has neither a codec for that class nor exactly one message named " + messageName;
+    }
+
+    private String describe(String reason) {
+        return "Cannot restore the state of " + className + ": " + reason;
+    }
+
+    // Flink's result has no place for a reason.
+    private static <T> TypeSerializerSchemaCompatibility<T> incompatible(String message) {
+        LOG.warn("{}", message);
+        return TypeSerializerSchemaCompatibility.incompatible();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.wirecord.flink;
+
+import static dev.wirecord.flink.TypeInfoTest.read;
+import static dev.wirecord.flink.TypeInfoTest.serializer;
+import static dev.wirecord.flink.TypeInfoTest.write;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.api.common.typeutils.TypeSerializerSchemaCompatibility;
+import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.apache.flink.api.java.typeutils.GenericTypeInfo;
+import org.apache.flink.core.memory.DataInputDeserializer;
+import org.apache.flink.core.memory.DataOutputSerializer;
+import org.apache.flink.runtime.state.StateSerializerProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores the snapshots of one generation in the class loader of another, through the calls that state backends make. */
+@Tag("slow")
+class SnapshotTest {
+
+    private static final String V0 =
+            "@KafkaMessage(type = MessageType.DATA, versions = \"0\", flexible = \"0+\") public record ";
+    private static final String V1 = V0.replace("\"0\"", "\"0-1\"");
+    private static final String NEW_FIELD = "@KafkaField(versions = \"1+\") int added";
+
+    private static Generation first;
+    private static Generation next;
+
+    @BeforeAll
+    static void compile(@TempDir Path directory) throws IOException {
+        String hashCode = "{ @Override public int hashCode() { return id.hashCode(); } }";
+        first = Generation.compile(
+                directory.resolve("first"),
+                V0 + "Order(String id) {}",
+                V0 + "Twin(String id) {}",
+                V0 + "Key(String id) " + hashCode,
+                V0 + "Outer(List<Inner> inner) { public record Inner(int id) {} }",
+                V0 + "Tagged(String id) {}",
+                V0 + "Retyped(List<Line> lines) { public record Line(@KafkaField(tag = 0) int count) {} }",
+                V0 + "Closed(E status) { public enum E { @KafkaCode(0) A } }",
+                V0 + "Open(OpenEnum<E> status) { public enum E { A } }",
+                V0 + "Union(U value) { public sealed interface U { @KafkaCode(0) record A() implements U {} } }",
+                V0 + "Unhashed(String id) " + hashCode,
+                V0 + "Before(String id) {}",
+                V0 + "Deleted(String id) {}");
+        next = Generation.compile(
+                directory.resolve("next"),
+                V1 + "Order(String renamed, " + NEW_FIELD + ") {}",
+                V0 + "Twin(String id) {}",
+                V1 + "Key(String id, " + NEW_FIELD + ") " + hashCode,
+                V1 + "Outer(List<Inner> inner) { public record Inner(int id, " + NEW_FIELD + ") {} }",
+                V0 + "Tagged(String id, @KafkaField(tag = 0) int added) {}",
+                V0 + "Retyped(List<Line> lines) { public record Line(@KafkaField(tag = 0) long count) {} }",
+                V0 + "Closed(E status) { public enum E { @KafkaCode(0) A, @KafkaCode(1) B } }",
+                V0 + "Open(OpenEnum<E> status) { public enum E { A, B } }",
+                V0 + "Union(U value) { public sealed interface U {"
+                        + " @KafkaCode(0) record A() implements U {} @KafkaCode(1) record B() implements U {} } }",
+                V0 + "Unhashed(String id) {}",
+                V0.replace("type =", "name = \"Before\", type =") + "After(String id) {}");
+    }
+
+    private static TypeSerializer<Object> of(Generation generation, String name) throws ClassNotFoundException {
+        return serializer(WirecordTypeInfo.of(generation.type(name)));
+    }
+
+    private static TypeSerializer<Object> orders(String versions) throws ClassNotFoundException {
+        return serializer(WirecordTypeInfo.of(next.type("Order"), versions));
+    }
+
+    private static byte[] bytesOf(TypeSerializer<?> serializer) throws IOException {
+        DataOutputSerializer out = new DataOutputSerializer(64);
+        TypeSerializerSnapshot.writeVersionedSnapshot(out, serializer.snapshotConfiguration());
+        return out.getCopyOfBuffer();
+    }
+
+    private static <T> TypeSerializerSnapshot<T> load(byte[] bytes, Generation reader) throws IOException {
+        return TypeSerializerSnapshot.readVersionedSnapshot(new DataInputDeserializer(bytes), reader.loader());
+    }
+
+    private static <T> TypeSerializerSchemaCompatibility<T> asState(
+            TypeSerializer<?> old, Generation reader, TypeSerializer<T> current) throws IOException {
+        return StateSerializerProvider.<T>fromPreviousSerializerSnapshot(load(bytesOf(old), reader))
+                .registerNewSerializerForRestoredState(current);
+    }
+
+    private static TypeSerializerSchemaCompatibility<Object> asKey(String name) throws Exception {
+        return StateSerializerProvider.fromNewRegisteredSerializer(of(next, name))
+                .setPreviousSerializerSnapshotForRestoredState(load(bytesOf(of(first, name)), next));
+    }
+
+    /** Checks the backends that ask for compatibility first, and the heap backend, which reads the state first. */
+    private static void assertIncompatible(String name, Generation writer, Generation reader, String reason)
+            throws Exception {
+        assertTrue(asState(of(writer, name), reader, of(reader, name)).isIncompatible());
+        TypeSerializerSnapshot<Object> snapshot = load(bytesOf(of(writer, name)), reader);
+        assertEquals(
+                "Cannot restore the state of com.example." + name + ": " + reason,
+                assertThrows(IllegalStateException.class, snapshot::restoreSerializer)
+                        .getMessage());
+    }
+
+    @Test
+    void nextGenerationIsCompatibleAsIs() throws Exception {
+        for (String name : List.of("Order", "Key", "Outer", "Tagged", "Closed", "Open", "Union")) {
+            assertTrue(asState(of(first, name), next, of(next, name)).isCompatibleAsIs(), name);
+        }
+    }
+
+    @Test
+    void valuesAndMapKeysKeepTheirBytes() throws Exception {
+        String stored = write(of(first, "Order"), first.create("Order", "a"));
+        Object restored = read(load(bytesOf(of(first, "Order")), next).restoreSerializer(), stored);
+
+        assertEquals(next.create("Order", "a", 0), restored);
+        assertEquals(stored, write(of(next, "Order"), restored));
+        assertTrue(asState(
+                        serializer(Types.MAP(WirecordTypeInfo.of(first.type("Order")), Types.INT)),
+                        next,
+                        serializer(Types.MAP(WirecordTypeInfo.of(next.type("Order")), Types.INT)))
+                .isCompatibleAsIs());
+    }
+
+    @Test
+    void keyIsIncompatibleIfItsImplicitHashCodeChanges() throws Exception {
+        assertTrue(asKey("Order").isIncompatible());
+        assertTrue(asKey("Tagged").isIncompatible());
+        assertTrue(asKey("Outer").isIncompatible());
+        assertTrue(asKey("Unhashed").isIncompatible());
+        assertTrue(asKey("Key").isCompatibleAsIs());
+        assertTrue(asKey("Twin").isCompatibleAsIs());
+        assertTrue(asKey("Union").isCompatibleAsIs());
+    }
+
+    @Test
+    void rollbackIsIncompatibleIfTheStateMayBeUnreadable() throws Exception {
+        assertIncompatible("Order", next, first, "the state may have versions 0-1, but the record has versions 0");
+        assertIncompatible(
+                "Closed", next, first, "the state may have version 0 field 0 code 1, which the record lacks");
+        assertIncompatible("Union", next, first, "the state may have version 0 field 0 code 1, which the record lacks");
+    }
+
+    @Test
+    void rollbackIsCompatibleWithACeilingTagsOrOpenEnums() throws Exception {
+        assertTrue(asState(orders("0-0"), first, of(first, "Order")).isCompatibleAsIs());
+        assertTrue(asState(of(next, "Tagged"), first, of(first, "Tagged")).isCompatibleAsIs());
+        assertTrue(asState(of(next, "Open"), first, of(first, "Open")).isCompatibleAsIs());
+    }
+
+    @Test
+    void anotherStartOrALowerCeilingMigratesTheState() throws Exception {
+        assertTrue(asState(orders("0+"), next, orders("1+")).isCompatibleAfterMigration());
+        assertTrue(asState(orders("1+"), next, orders("0+")).isCompatibleAfterMigration());
+        assertTrue(asState(orders("0+"), next, orders("0-0")).isCompatibleAfterMigration());
+        assertTrue(asState(orders("0-0"), next, orders("0+")).isCompatibleAsIs());
+    }
+
+    @Test
+    void anotherLayoutMessageOrSerializerIsIncompatible() throws Exception {
+        assertIncompatible(
+                "Retyped", first, next, "version 0 field 0 tag 0 type is int32 in the state, but int64 in the record");
+        assertTrue(asState(of(first, "Order"), next, of(next, "Twin")).isIncompatible());
+        assertTrue(asState(serializer(new GenericTypeInfo<>(first.type("Twin"))), next, of(next, "Twin"))
+                .isIncompatible());
+    }
+
+    @Test
+    void renamedClassIsFoundByItsMessageName() throws Exception {
+        TypeSerializer<Object> restored =
+                load(bytesOf(of(first, "Before")), next).restoreSerializer();
+
+        assertTrue(asState(of(first, "Before"), next, of(next, "After")).isCompatibleAsIs());
+        assertEquals(next.create("After", "a"), read(restored, "050000026100"));
+    }
+
+    @Test
+    void deletedClassIsIncompatible() throws Exception {
+        TypeSerializerSnapshot<Object> snapshot = load(bytesOf(of(first, "Deleted")), next);
+
+        assertTrue(asState(of(first, "Deleted"), next, of(next, "Twin")).isIncompatible());
+        assertEquals(
+                "Cannot restore the state of com.example.Deleted: the job has neither a codec for that class nor exactly one"
+                        + " message named Deleted",
+                assertThrows(IllegalStateException.class, snapshot::restoreSerializer)
+                        .getMessage());
+    }
+
+    /** Savepoints have this format, so it must stay readable. */
+    private static byte[] storedSnapshot(int format) throws IOException {
+        DataOutputSerializer out = new DataOutputSerializer(64);
+        out.writeUTF("dev.wirecord.flink.WirecordSerializerSnapshot");
+        out.writeInt(format);
+        out.writeUTF("com.example.Retyped");
+        out.writeUTF("Retyped");
+        out.writeShort(0);
+        out.writeShort(0);
+        List<String> layout = List.of(
+                "version 0",
+                "flexible {[]struct}",
+                "version 0 field 0",
+                "flexible {}",
+                "version 0 field 0 tag 0 type",
+                "int32");
+        for (List<String> entries : List.of(layout, List.of("", "java.util.List", ".0<0", "int"))) {
+            out.writeInt(entries.size() / 2);
+            for (String text : entries) {
+                out.writeUTF(text);
+            }
+        }
+        return out.getCopyOfBuffer();
+    }
+
+    @Test
+    void snapshotFormatIsStable() throws Exception {
+        TypeSerializer<Object> current = of(first, "Retyped");
+
+        assertArrayEquals(storedSnapshot(1), bytesOf(current));
+        assertTrue(current.snapshotConfiguration()
+                .resolveSchemaCompatibility(load(storedSnapshot(1), first))
+                .isCompatibleAsIs());
+        assertEquals(
+                "the serializer snapshot has format 2, but this release of wirecord-flink reads only format 1",
+                assertThrows(IOException.class, () -> load(storedSnapshot(2), first))
+                        .getMessage());
+    }
+}
