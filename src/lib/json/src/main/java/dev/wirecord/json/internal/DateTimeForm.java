@@ -35,7 +35,7 @@ final class DateTimeForm extends CompositeForm<TemporalAccessor> {
         if (!parser.hasToken(JsonToken.VALUE_STRING)) {
             return null;
         }
-        String text = parser.getText();
+        String text = TimeText.normalize(parser.getText());
         try {
             return switch (kind) {
                 case INSTANT -> TimeText.parseInstant(text);

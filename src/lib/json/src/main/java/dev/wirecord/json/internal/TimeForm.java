@@ -45,7 +45,8 @@ final class TimeForm extends IntegerForm {
     }
 
     @Override
-    boolean encodeText(String text, Encoding json) {
+    boolean encodeText(String input, Encoding json) {
+        String text = TimeText.normalize(input);
         try {
             if (encodeNumber(parse(text), json)) {
                 return true;

@@ -29,6 +29,19 @@ final class TimeText {
         };
     }
 
+    /** Rewrites what databases and strftime write: a space before the time, and an offset without a colon. */
+    static String normalize(String text) {
+        int length = text.length();
+        if (length < "0000-00-00T00:00".length()) {
+            return text;
+        }
+        String iso = text.charAt(10) == ' ' ? text.substring(0, 10) + "T" + text.substring(11) : text;
+        char sign = iso.charAt(length - 5);
+        return (sign == '+' || sign == '-') && matches(iso.substring(length - 4), "0000")
+                ? iso.substring(0, length - 2) + ":" + iso.substring(length - 2)
+                : iso;
+    }
+
     /** Parses a date and time with any offset. */
     static Instant parseInstant(String text) {
         try {
