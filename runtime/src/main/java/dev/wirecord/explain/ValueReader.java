@@ -24,14 +24,19 @@ public final class ValueReader {
      * @throws MalformedMessageException when the bytes are not such a body
      */
     public static FieldValues read(MessageSchema message, int version, ByteBuffer body) {
+        return read(message, version, body, ReadLimits.DEFAULT);
+    }
+
+    /** Reads a body as {@link #read(MessageSchema, int, ByteBuffer)} does, within other limits than the default ones. */
+    public static FieldValues read(MessageSchema message, int version, ByteBuffer body, ReadLimits limits) {
         message.requireVersion(version);
-        ByteReader in = ByteReader.of(body, ReadProfile.STRICT, ReadLimits.DEFAULT);
+        ByteReader in = ByteReader.of(body, ReadProfile.STRICT, limits);
         ValueCollector values = new ValueCollector();
         try {
             new SchemaWalk(message, version, in, values).run();
             in.requireEnd();
         } catch (MalformedMessageException e) {
-            String path = FieldPaths.find(message, version, ByteReader.of(body), e)
+            String path = FieldPaths.find(message, version, ByteReader.of(body, ReadProfile.STRICT, limits), e)
                     .map(Failure::path)
                     .orElse(null);
             throw e.in(message.name(), version, path);
