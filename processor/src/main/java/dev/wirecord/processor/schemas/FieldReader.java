@@ -10,6 +10,7 @@ import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schemafile.DefaultText;
 import dev.wirecord.schemafile.JavaEscapes;
+import dev.wirecord.schemafile.SchemaAttributes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,22 +20,6 @@ import java.util.stream.Stream;
 final class FieldReader {
 
     private static final String ARRAY = "[]";
-
-    private static final Set<String> ATTRIBUTES = Set.of(
-            "name",
-            "type",
-            "versions",
-            "nullableVersions",
-            "default",
-            "ignorable",
-            "tag",
-            "taggedVersions",
-            "flexibleVersions",
-            "mapKey",
-            "entityType",
-            "zeroCopy",
-            "fields",
-            "about");
 
     private final Diagnostics diagnostics;
     private final Set<String> foreignLabels = new HashSet<>();
@@ -50,7 +35,7 @@ final class FieldReader {
      * @param names the names of all fields around it
      */
     FieldDeclaration read(SchemaObject field, StructDeclaration struct, Set<String> names) {
-        field.requireKnown(ATTRIBUTES);
+        field.requireKnown(SchemaAttributes.FIELD);
         Located<String> type = field.required("type");
         Located<String> tagged = field.ranges("taggedVersions", null);
         requireType(field, type);

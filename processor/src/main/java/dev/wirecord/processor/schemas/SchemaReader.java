@@ -11,6 +11,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.schemafile.MessageComments;
+import dev.wirecord.schemafile.SchemaAttributes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -20,18 +21,6 @@ import java.util.stream.Stream;
 
 /** Reads one schema as a declaration of the record that it becomes. */
 public final class SchemaReader {
-
-    private static final Set<String> ATTRIBUTES = Set.of(
-            "name",
-            "type",
-            "apiKey",
-            "validVersions",
-            "deprecatedVersions",
-            "flexibleVersions",
-            "fields",
-            "commonStructs",
-            "listeners",
-            "latestVersionUnstable");
 
     private static final Set<String> LISTENERS = Set.of("broker", "controller", "zkBroker");
 
@@ -75,7 +64,7 @@ public final class SchemaReader {
     }
 
     private Optional<MessageDeclaration> read(SchemaFile file, String record, SchemaObject schema) {
-        schema.requireKnown(ATTRIBUTES);
+        schema.requireKnown(SchemaAttributes.MESSAGE);
         Located<String> name = schema.required("name");
         Located<String> typeName = schema.required("type");
         Located<String> versions = validVersions(schema);

@@ -8,6 +8,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schemafile.SchemaAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,6 @@ import javax.lang.model.SourceVersion;
 
 /** Reads the structs of one schema: the message, and what its fields and its {@code commonStructs} describe. */
 final class StructReader {
-
-    private static final Set<String> COMMON_ATTRIBUTES = Set.of("name", "versions", "deprecatedVersions", "fields");
 
     private final ClassName message;
     private final boolean keepsTags;
@@ -50,7 +49,7 @@ final class StructReader {
     StructDeclaration body(SchemaObject schema, Located<String> name, String about) {
         schema.everywhere("type").forEach(type -> types.add(FieldReader.single(type)));
         for (SchemaObject struct : schema.objects("commonStructs", "struct ")) {
-            struct.requireKnown(COMMON_ATTRIBUTES);
+            struct.requireKnown(SchemaAttributes.COMMON_STRUCT);
             struct.requiredVersions("versions");
             Located<String> structName = struct.required("name");
             requireCapital(structName);

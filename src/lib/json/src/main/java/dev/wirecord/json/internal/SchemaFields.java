@@ -10,27 +10,10 @@ import dev.wirecord.schema.Versions;
 import dev.wirecord.schemafile.DefaultText;
 import dev.wirecord.schemafile.JavaEscapes;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads and validates the attributes of a field in a schema file. */
 final class SchemaFields {
-
-    static final Set<String> ATTRIBUTES = Set.of(
-            "name",
-            "type",
-            "versions",
-            "nullableVersions",
-            "default",
-            "ignorable",
-            "tag",
-            "taggedVersions",
-            "flexibleVersions",
-            "mapKey",
-            "entityType",
-            "zeroCopy",
-            "fields",
-            "about");
 
     private final Versions flexible;
     private final boolean asCatalog;

@@ -6,6 +6,7 @@ import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.schemafile.SchemaAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +24,6 @@ final class SchemaStructs {
     private static final int MAX_DEPTH = 100;
     private static final int MAX_EXPANDED_FIELDS = 100_000;
 
-    private static final Set<String> COMMON_ATTRIBUTES = Set.of("name", "versions", "deprecatedVersions", "fields");
     private static final String ARRAY = "[]";
 
     private final SchemaNode message;
@@ -39,7 +39,7 @@ final class SchemaStructs {
         this.message = message;
         this.attributes = new SchemaFields(flexible, asCatalog);
         for (SchemaNode struct : message.array("commonStructs")) {
-            struct.requireObject("a common struct", COMMON_ATTRIBUTES);
+            struct.requireObject("a common struct", SchemaAttributes.COMMON_STRUCT);
             if (common.put(name(struct), struct) != null) {
                 throw struct.error("name", "duplicate struct " + name(struct));
             }
@@ -78,7 +78,7 @@ final class SchemaStructs {
         int depth = 0;
         int fieldCount = 0;
         for (SchemaNode declaration : json.array("fields")) {
-            declaration.requireObject("a field", SchemaFields.ATTRIBUTES);
+            declaration.requireObject("a field", SchemaAttributes.FIELD);
             Resolved type = type(declaration, versions, level + 1);
             FieldSchema field = attributes.field(declaration, type.type());
             if (!names.add(JsonNames.of(field))) {

@@ -4,12 +4,12 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.schemafile.MessageComments;
+import dev.wirecord.schemafile.SchemaAttributes;
 import dev.wirecord.schemafile.SchemaEncoding;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,18 +18,6 @@ import java.util.stream.Stream;
  * position of the first error.
  */
 public final class SchemaText {
-
-    private static final Set<String> ATTRIBUTES = Set.of(
-            "name",
-            "type",
-            "apiKey",
-            "validVersions",
-            "deprecatedVersions",
-            "flexibleVersions",
-            "fields",
-            "commonStructs",
-            "listeners",
-            "latestVersionUnstable");
 
     private static final String MESSAGE_TYPES = Stream.of(MessageType.values())
             .map(MessageType::kafkaName)
@@ -71,7 +59,7 @@ public final class SchemaText {
     }
 
     private static MessageSchema message(SchemaNode json, String about, boolean asCatalog) {
-        json.requireObject("a schema", ATTRIBUTES);
+        json.requireObject("a schema", SchemaAttributes.MESSAGE);
         String name = SchemaStructs.name(json);
         MessageType declared =
                 json.convert("type", MESSAGE_TYPES, MessageType::of).orElseThrow(() -> json.missing("type"));
