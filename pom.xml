@@ -38,6 +38,8 @@
     <module>src/lib/serde</module>
     <module>src/lib/flink</module>
     <module>src/lib/testing</module>
+    <module>src/lib/connect</module>
+    <module>src/lib/console</module>
     <module>src/it/api</module>
     <module>src/it/properties</module>
     <module>src/it/upgrade</module>
@@ -172,6 +174,16 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-connect</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -85,6 +85,16 @@
       </dependency>
       <dependency>
         <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-connect</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
+        <artifactId>wirecord-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-testing</artifactId>
         <version>${project.version}</version>
       </dependency>

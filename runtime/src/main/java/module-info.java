@@ -14,6 +14,7 @@ module dev.wirecord.runtime {
     exports dev.wirecord.frame;
     exports dev.wirecord.io;
     exports dev.wirecord.logical to
+            dev.wirecord.connect,
             dev.wirecord.json,
             dev.wirecord.testing,
             wirecord.processor;

@@ -11,6 +11,9 @@ import java.util.List;
 /** Helps tools that build messages from a schema to choose wire values that the codec accepts. */
 public final class ValidValues {
 
+    // A marker lists only the constants that fit in 48,000 bytes, so one that is nearly that long may be incomplete.
+    private static final int MAX_COMPLETE_MARKER_BYTES = 47_000;
+
     private ValidValues() {}
 
     /** Returns the names or {@code Integer} codes of an enum's constants; empty for other types. */
@@ -31,6 +34,14 @@ public final class ValidValues {
         }
         Object chosen = isListed ? preferred : constants.iterator().next();
         return DefaultValues.parse((ScalarType) Layouts.valueType(field), chosen.toString());
+    }
+
+    /** Returns whether the field is an enum whose codec rejects every value that its type does not list. */
+    public static boolean isClosedEnum(FieldSchema field) {
+        LogicalType type = LogicalType.of(field);
+        return type.kind() == Kind.ENUM
+                && type.unknown() == LogicalType.Unknown.REJECTED
+                && Marker.bytes(field.about()) <= MAX_COMPLETE_MARKER_BYTES;
     }
 
     /** Returns whether a wire value is one of the field's enum constants. */

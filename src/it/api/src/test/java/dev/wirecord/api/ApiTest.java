@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.connect.WirecordConverter;
+import dev.wirecord.console.WirecordFormatter;
 import dev.wirecord.flink.WirecordTypeInfo;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.junit.FaultSweep;
@@ -79,6 +81,16 @@ class ApiTest {
     @Test
     void testing() throws IOException {
         check("testing.txt", describe(RoundTrip.class, Members::of));
+    }
+
+    @Test
+    void connect() throws IOException {
+        check("connect.txt", describe(WirecordConverter.class, Members::of));
+    }
+
+    @Test
+    void console() throws IOException {
+        check("console.txt", describe(WirecordFormatter.class, Members::of));
     }
 
     @Test

@@ -1,0 +1,62 @@
+package dev.wirecord.connect;
+
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explain.ValueReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.json.internal.BodyEncoder;
+import dev.wirecord.json.internal.JsonSource;
+import dev.wirecord.json.internal.MessageForms;
+import dev.wirecord.json.internal.MissingFields;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.Versions;
+import java.nio.ByteBuffer;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the stored values of one message in both directions. Immutable and thread-safe. */
+final class MessageConverter {
+
+    // Serializers have no element limit, so only the length of the data may limit a list.
+    private static final ReadLimits LIMITS =
+            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
+
+    private final MessageSchema message;
+    private final Versions writeVersions;
+    private final Mapping mapping;
+    private final BodyEncoder encoder;
+
+    MessageConverter(ConverterConfig config) {
+        message = config.loadSchema();
+        writeVersions = config.versions(message);
+        mapping = new SinkMappings(message, config).body();
+        encoder = new BodyEncoder(new MessageForms(message), MissingFields.VERSIONED);
+    }
+
+    SchemaAndValue deserialize(byte[] stored) {
+        if (stored.length < Short.BYTES) {
+            throw new MalformedMessageException(
+                    "expected the int16 version prefix of " + message.name(), 0, stored.length);
+        }
+        ByteBuffer buffer = ByteBuffer.wrap(stored);
+        int version = buffer.getShort();
+        if (!message.versions().contains(version)) {
+            throw new UnsupportedVersionException(message.name() + " has versions " + message.versions()
+                    + ", but the data has version " + version
+                    + "; the schema file is outdated, or the data is from another serializer");
+        }
+        FieldValues values = ValueReader.read(message, version, buffer, LIMITS);
+        try {
+            return new SchemaAndValue(mapping.schema(), mapping.convert(values));
+        } catch (RuntimeException e) {
+            throw FieldException.in(message.name(), e);
+        }
+    }
+
+    /** Goes through the JSON encoder, which validates, sorts sets and maps, and chooses the version as the serde does. */
+    byte[] serialize(@Nullable Schema schema, Object value) {
+        return encoder.encodeStored(JsonSource.of(SourceValues.toJson(message, schema, value)), writeVersions);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.wirecord.connect;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the converter of a topic: the one from its {@code topic.<name>.} configs, or else the default one. */
+final class TopicConverters {
+
+    private static final String PREFIX = "topic.";
+
+    private final Map<String, MessageConverter> byTopic = new HashMap<>();
+    private final @Nullable MessageConverter fallback;
+
+    TopicConverters(Map<String, ?> configs) {
+        ConverterConfig defaults = new ConverterConfig("", configs);
+        overrides(configs).forEach((topic, own) -> {
+            Map<String, Object> merged = new HashMap<>(configs);
+            if (own.containsKey(ConverterConfig.SCHEMA_FILE) || own.containsKey(ConverterConfig.SCHEMA_TEXT)) {
+                merged.remove(ConverterConfig.SCHEMA_FILE);
+                merged.remove(ConverterConfig.SCHEMA_TEXT);
+            }
+            merged.putAll(own);
+            byTopic.put(topic, new MessageConverter(new ConverterConfig(PREFIX + topic + ".", merged)));
+        });
+        fallback = defaults.hasSchema() || byTopic.isEmpty() ? new MessageConverter(defaults) : null;
+    }
+
+    private static Map<String, Map<String, Object>> overrides(Map<String, ?> configs) {
+        Set<String> names = new TreeSet<>(ConverterConfig.definition().names());
+        Map<String, Map<String, Object>> overrides = new HashMap<>();
+        configs.forEach((key, value) -> {
+            if (key.startsWith(PREFIX)) {
+                // A topic name may contain dots, so the config's name is matched at the end.
+                String rest = key.substring(PREFIX.length());
+                String name = names.stream()
+                        .filter(each -> rest.endsWith("." + each))
+                        .findFirst()
+                        .orElseThrow(() -> new ConfigException(
+                                "Unknown config " + key + ": expected topic.<name>. followed by one of " + names));
+                String topic = rest.substring(0, rest.length() - name.length() - 1);
+                overrides.computeIfAbsent(topic, unused -> new HashMap<>()).put(name, value);
+            }
+        });
+        return overrides;
+    }
+
+    MessageConverter get(String topic) {
+        MessageConverter converter = byTopic.getOrDefault(topic, fallback);
+        if (converter == null) {
+            throw new IllegalArgumentException("no schema is configured for this topic; set " + PREFIX + topic + "."
+                    + ConverterConfig.SCHEMA_FILE);
+        }
+        return converter;
+    }
+}
