@@ -2,7 +2,7 @@ package dev.wirecord.json.internal;
 
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -12,7 +12,6 @@ import dev.wirecord.schema.MinimumSizes;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -23,9 +22,6 @@ import java.util.UUID;
 
 /** Creates the forms of one version of a message from its schema. */
 final class FormFactory {
-
-    // A marker lists only the constants that fit in 48,000 bytes, so one that is nearly that long may be incomplete.
-    private static final int MAX_COMPLETE_MARKER_BYTES = 47_000;
 
     private static final byte[] NO_BYTES = {};
 
@@ -179,7 +175,8 @@ final class FormFactory {
             case BOOL -> new BooleanForm();
             case FLOAT64 -> new FloatForm(logical.kind() == Kind.FLOAT32);
             case UUID -> new UuidForm();
-            case STRING -> new StringForm(type, isCompact, isClosedEnum(field) ? logical.names() : Set.of());
+            case STRING ->
+                new StringForm(type, isCompact, ValidValues.isClosedEnum(field) ? logical.names() : Set.of());
             case BYTES, RECORDS ->
                 logical.kind() == Kind.TEXT
                         ? new StringForm(type, isCompact, Set.of())
@@ -193,15 +190,9 @@ final class FormFactory {
             case EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS, TIME_NANOS -> new TimeForm(type, kind);
             default ->
                 Enumerations.of(message.name(), field)
-                        .<IntegerForm>map(enumeration -> new EnumForm(type, enumeration, isClosedEnum(field)))
+                        .<IntegerForm>map(
+                                enumeration -> new EnumForm(type, enumeration, ValidValues.isClosedEnum(field)))
                         .orElseGet(() -> new IntegerForm(type));
         };
-    }
-
-    private static boolean isClosedEnum(FieldSchema field) {
-        LogicalType type = LogicalType.of(field);
-        return type.kind() == Kind.ENUM
-                && type.unknown() == Unknown.REJECTED
-                && field.about().getBytes(StandardCharsets.UTF_8).length <= MAX_COMPLETE_MARKER_BYTES;
     }
 }
