@@ -40,8 +40,7 @@ final class MessageFormat extends Format {
         }
         int version = ByteBuffer.wrap(bytes).getShort();
         try {
-            // The decoder also prints values that codecs and the reader reject, such as an unknown code of a closed
-            // enum.
+            // The decoder also prints values that codecs and the reader reject, such as an unknown enum code.
             encoder.encodeStored(JsonSource.of(json), Versions.range(version, version));
         } catch (RuntimeException e) {
             return "{" + failure(e, bytes) + "," + member(DECODED, json) + "}";
