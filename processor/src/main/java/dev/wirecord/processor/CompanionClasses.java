@@ -1,6 +1,7 @@
 package dev.wirecord.processor;
 
 import dev.wirecord.type.ListIndex;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -27,8 +28,13 @@ final class CompanionClasses {
     /** Returns whether a class has the members of a generated one. Class files do not retain {@code @Generated}. */
     static boolean hasGeneratedShape(TypeElement type) {
         return type.getModifiers().containsAll(Set.of(Modifier.PUBLIC, Modifier.FINAL))
-                && type.getInterfaces().isEmpty()
-                && (type.getSuperclass().toString().startsWith(ListIndex.class.getName() + "<") || isBuilder(type));
+                && (isIndex(type) || (type.getInterfaces().isEmpty() && isBuilder(type)));
+    }
+
+    // The indexes of earlier releases are not Serializable.
+    private static boolean isIndex(TypeElement type) {
+        return type.getSuperclass().toString().startsWith(ListIndex.class.getName() + "<")
+                && type.getInterfaces().stream().map(Object::toString).allMatch(Serializable.class.getName()::equals);
     }
 
     /** Returns whether the superclass or a member's signature names the record. */
