@@ -29,7 +29,7 @@ final class ReadableJson {
     ObjectNode addTo(ObjectNode json, MessageTree content) {
         Optional<SchemaJson> converter = converters.computeIfAbsent(content.schema(), this::converter);
         if (converter.isPresent()) {
-            // As text, because Jackson's parser limits the length of a key, and a map's keys have no limit.
+            // As text, which saves parsing it and keeps decimals as they are.
             json.putRawValue("readable", new RawValue(converter.get().toJson(ContentText.copy(content.bytes()))));
         }
         return json;

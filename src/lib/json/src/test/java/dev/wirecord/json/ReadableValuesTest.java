@@ -74,6 +74,9 @@ class ReadableValuesTest {
             @KafkaField(nullable = "0+") @Nullable Long count,
             String name) {}
 
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Blobs(Map<ByteBuffer, Integer> sizes) {}
+
     private final WirecordJson<Fields> wire = WirecordJson.of(Fields.class);
     private final WirecordJson<Fields> readable = wire.withReadableValues();
 
@@ -183,6 +186,15 @@ class ReadableValuesTest {
         assertEquals(
                 Optional.of("names[1].key"),
                 failure(member("names", "{'1':'a','01':'b'}")).fieldPath());
+    }
+
+    @Test
+    void readsAKeyAboveJacksonsDefaultNameLimit() {
+        // The limit is 50,000 characters.
+        Blobs blobs = new Blobs(Map.of(ByteBuffer.allocate(60_000), 1));
+        WirecordJson<Blobs> json = WirecordJson.of(Blobs.class).withReadableValues();
+
+        assertEquals(blobs, json.fromJson(json.toJson(blobs, 0), 0));
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class BodyDecoder {
             body.decode(decoding);
             decoding.in.requireEnd();
         } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw diagnose(bytes, offset, version, e);
+            throw diagnose(bytes, offset, version, limits, e);
         }
         char[] grown = decoding.out.chars;
         if (grown.length > buffer.length && grown.length <= MAX_RETAINED_CHARS) {
@@ -72,9 +72,10 @@ public final class BodyDecoder {
     }
 
     /** Reads the bytes again with a slower reader that knows the field and the exact offset. */
-    private RuntimeException diagnose(byte[] bytes, int offset, int version, RuntimeException original) {
+    private RuntimeException diagnose(
+            byte[] bytes, int offset, int version, ReadLimits limits, RuntimeException original) {
         try {
-            ValueReader.read(forms.schema(), version, ByteBuffer.wrap(bytes, offset, bytes.length - offset));
+            ValueReader.read(forms.schema(), version, ByteBuffer.wrap(bytes, offset, bytes.length - offset), limits);
             return original;
         } catch (MalformedMessageException e) {
             return e.at(e.reason(), e.offset() + offset, e.remaining());

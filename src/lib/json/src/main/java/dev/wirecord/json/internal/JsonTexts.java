@@ -24,10 +24,11 @@ import java.math.BigDecimal;
 /** JSON as text. */
 public final class JsonTexts {
 
-    // Jackson's default limit rejects base64 of more than 15 MB. The text is already in memory, so it protects nothing.
+    // Jackson's default limits reject long base64 and map keys. The text is already in memory, so they protect nothing.
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
                     .build())
             .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
