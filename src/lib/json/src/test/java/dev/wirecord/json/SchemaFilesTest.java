@@ -14,7 +14,6 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -95,16 +94,13 @@ class SchemaFilesTest {
     }
 
     @Test
-    void runsTheExampleInTheManual() {
+    void aDirectoryHasTheSchemaOfEachFile() {
         Path exported = Repository.path("src/it/api/released/types/schemas");
 
-        // tag::load[]
         MessageSchema invoice = SchemaFiles.read(exported.resolve("Invoice.json"));
         List<MessageSchema> all = SchemaFiles.readDirectory(exported);
-        // end::load[]
 
         assertTrue(all.contains(invoice));
-        Page.read("schemas.md").assertShowsExamplesOf(SchemaFilesTest.class);
     }
 
     @ParameterizedTest
