@@ -2,7 +2,9 @@ package dev.wirecord.explorer.values;
 
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explorer.text.VisibleText;
-import dev.wirecord.json.SchemaJson;
+import dev.wirecord.json.internal.BodyDecoder;
+import dev.wirecord.json.internal.JsonStyle;
+import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.schema.MessageSchema;
 import java.io.PrintWriter;
 import java.util.function.Consumer;
@@ -11,19 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** Prints record values as JSON lines, and reports those that cannot be decoded. */
 public final class ValuePrinter implements Consumer<byte @Nullable []> {
 
-    private final SchemaJson json;
-    private final SchemaJson readable;
+    private final BodyDecoder decoder;
     private final PrintWriter out;
     private final PrintWriter err;
-    private boolean mayDropSilently;
+    private boolean hasReportedDroppedTags;
     private boolean hasFailed;
     private long count;
 
     public ValuePrinter(MessageSchema schema, boolean isReadable, boolean hasNames, PrintWriter out, PrintWriter err) {
-        SchemaJson wire = SchemaJson.of(schema);
-        this.readable = wire.withReadableValues();
-        this.json = isReadable ? readable : hasNames ? wire.withEnumNames() : wire;
-        this.mayDropSilently = !isReadable;
+        JsonStyle style = isReadable ? JsonStyle.READABLE : hasNames ? JsonStyle.ENUM_NAMES : JsonStyle.WIRE;
+        this.decoder = new BodyDecoder(new MessageForms(schema), style);
         this.out = out;
         this.err = err;
     }
@@ -32,15 +31,17 @@ public final class ValuePrinter implements Consumer<byte @Nullable []> {
     public void accept(byte @Nullable [] value) {
         count++;
         try {
-            out.println(value == null ? "null" : VisibleText.ofJson(json.toJson(value)));
-            if (mayDropSilently && value != null && readable.toJson(value).contains("\"_unknownTaggedFields\":")) {
-                mayDropSilently = false;
-                err.println(
-                        "not in the JSON: unknown tagged fields, first in value " + count + "; --readable keeps them");
-            }
+            out.println(value == null ? "null" : decoder.decodeStored(value, this::reportDroppedTags));
         } catch (KafkaCodecException e) {
             hasFailed = true;
             err.println("wirecord: value " + count + ": " + VisibleText.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void reportDroppedTags() {
+        if (!hasReportedDroppedTags) {
+            hasReportedDroppedTags = true;
+            err.println("not in the JSON: unknown tagged fields, first in value " + count + "; --readable keeps them");
         }
     }
 

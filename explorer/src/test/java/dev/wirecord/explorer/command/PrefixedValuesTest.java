@@ -200,6 +200,22 @@ class PrefixedValuesTest {
     }
 
     @Test
+    void onlyTheFirstValueWithUnknownTagsIsReported() {
+        byte[] newer = bytes(Arrays.copyOf(SALE, SALE.length - 1), new byte[] {1, 5, 1, 42});
+        String lookalike = encode(SALE_JSON.replace("cake", "_unknownTaggedFields"), "")
+                .expect(0)
+                .out();
+
+        assertEquals(
+                List.of("not in the JSON: unknown tagged fields, first in value 2; --readable keeps them"),
+                decode(bytes(lookalike, hexLine(newer), hexLine(newer)), "")
+                        .expect(0)
+                        .err()
+                        .lines()
+                        .toList());
+    }
+
+    @Test
     void explainReadsOneValue(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("value.bin"), AT_TABLE);
 

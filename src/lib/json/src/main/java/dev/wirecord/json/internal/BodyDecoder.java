@@ -35,11 +35,16 @@ public final class BodyDecoder {
      * @throws MalformedMessageException if the bytes are not exactly one body
      */
     public String decode(byte[] body, int version) {
-        return decode(body, 0, version, ReadLimits.DEFAULT);
+        return decode(body, 0, version, ReadLimits.DEFAULT).out.cut(0);
     }
 
     /** Converts an int16 version and a body, and throws as {@link #decode(byte[], int)} does. */
     public String decodeStored(byte[] value) {
+        return decodeStored(value, () -> {});
+    }
+
+    /** Converts as {@link #decodeStored(byte[])} does, and runs a callback if unknown tagged fields were left out. */
+    public String decodeStored(byte[] value, Runnable onDroppedTags) {
         MessageSchema schema = forms.schema();
         if (value.length < Short.BYTES) {
             throw new MalformedMessageException(
@@ -50,10 +55,15 @@ public final class BodyDecoder {
             throw new UnsupportedVersionException(schema.name() + ": unsupported version; the data has version "
                     + version + " and the schema has versions " + schema.versions());
         }
-        return decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
+        Decoding decoding = decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
+        String json = decoding.out.cut(0);
+        if (decoding.hasDroppedTags) {
+            onDroppedTags.run();
+        }
+        return json;
     }
 
-    private String decode(byte[] bytes, int offset, int version, ReadLimits limits) {
+    private Decoding decode(byte[] bytes, int offset, int version, ReadLimits limits) {
         StructForm body = forms.body(version);
         char[] buffer = BUFFERS.get();
         Decoding decoding = new Decoding(bytes, limits, style, buffer);
@@ -68,7 +78,7 @@ public final class BodyDecoder {
         if (grown.length > buffer.length && grown.length <= MAX_RETAINED_CHARS) {
             BUFFERS.set(grown);
         }
-        return decoding.out.cut(0);
+        return decoding;
     }
 
     /** Reads the bytes again with a slower reader that knows the field and the exact offset. */

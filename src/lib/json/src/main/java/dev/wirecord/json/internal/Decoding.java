@@ -15,6 +15,9 @@ final class Decoding {
     /** The array of the input, whose indexes are its offsets. */
     final byte[] array;
 
+    /** Whether an unknown tagged field was left out of the JSON. */
+    boolean hasDroppedTags;
+
     Decoding(byte[] bytes, ReadLimits limits, JsonStyle style, char[] buffer) {
         this.array = bytes;
         this.in = Input.of(bytes, ReadProfile.STRICT, limits);

@@ -169,6 +169,7 @@ final class TagSection {
                 unknown.append(StandardCharsets.US_ASCII.decode(base64)).append('"');
             } else {
                 in.skipToIndex(end);
+                bytes.hasDroppedTags = true;
             }
         }
         if (unknown != null) {
