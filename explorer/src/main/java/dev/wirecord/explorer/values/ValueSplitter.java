@@ -6,8 +6,8 @@ import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.schemas.codec.SchemaCodec;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.io.ByteReader;
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.schema.MessageSchema;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,10 +25,6 @@ public final class ValueSplitter {
 
     /** How {@code kcat -Z} prints a tombstone. */
     private static final byte[] NULL_LINE = "NULL\n".getBytes(StandardCharsets.US_ASCII);
-
-    // As for the serde: writers have no element limit.
-    private static final ReadLimits LIMITS =
-            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
     private ValueSplitter() {}
 
@@ -82,8 +78,8 @@ public final class ValueSplitter {
 
     /** Returns the end of the value at an offset, or -1 if it is malformed. */
     private static int endOfValue(SchemaCodec codec, byte[] content, int at) {
-        ByteReader in =
-                ByteReader.viewOf(ByteBuffer.wrap(content, at, content.length - at), ReadProfile.STRICT, LIMITS);
+        ByteReader in = ByteReader.viewOf(
+                ByteBuffer.wrap(content, at, content.length - at), ReadProfile.STRICT, BodyDecoder.NO_COUNT_LIMITS);
         try {
             codec.read(in, in.readInt16());
             return content.length - in.remaining();

@@ -4,7 +4,7 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
-import dev.wirecord.io.ReadLimits;
+import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.BodyEncoder;
 import dev.wirecord.json.internal.JsonSource;
 import dev.wirecord.json.internal.MessageForms;
@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the stored values of one message in both directions. Immutable and thread-safe. */
 final class MessageConverter {
-
-    // Serializers have no element limit, so only the length of the data may limit a list.
-    private static final ReadLimits LIMITS =
-            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
     private final MessageSchema message;
     private final Versions writeVersions;
@@ -47,7 +43,7 @@ final class MessageConverter {
                     + ", but the data has version " + version
                     + "; the schema file is outdated, or the data is from another serializer");
         }
-        FieldValues values = ValueReader.read(message, version, buffer, LIMITS);
+        FieldValues values = ValueReader.read(message, version, buffer, BodyDecoder.NO_COUNT_LIMITS);
         try {
             return new SchemaAndValue(mapping.schema(), mapping.convert(values));
         } catch (RuntimeException e) {

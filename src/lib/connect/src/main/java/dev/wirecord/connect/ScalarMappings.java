@@ -3,6 +3,7 @@ package dev.wirecord.connect;
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.codec.TimeConversions;
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.json.internal.DecimalText;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.ValidValues;
@@ -29,9 +30,6 @@ import org.apache.kafka.connect.data.Timestamp;
 /** Maps the types that are one value in Connect, including decimals and times that are structs on the wire. */
 @SuppressWarnings("JavaUtilDate") // Connect's logical types require it
 final class ScalarMappings {
-
-    // A higher scale gets an exponent, so that a few bytes cannot become thousands of zeros.
-    private static final int MAX_PLAIN_SCALE = 64;
 
     private final OptionalInt decimalScale;
     private final boolean truncatesToMillis;
@@ -120,12 +118,7 @@ final class ScalarMappings {
 
     private Scalar decimal() {
         if (decimalScale.isEmpty()) {
-            return new Scalar(SchemaBuilder.string(), wire -> {
-                BigDecimal value = decimal(wire);
-                return value.scale() >= 0 && value.scale() <= MAX_PLAIN_SCALE
-                        ? value.toPlainString()
-                        : value.toString();
-            });
+            return new Scalar(SchemaBuilder.string(), wire -> DecimalText.of(decimal(wire)));
         }
         int scale = decimalScale.getAsInt();
         return new Scalar(Decimal.builder(scale), wire -> {

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 public final class BodyDecoder {
 
     /** Writers have no element limit, and a stored value must stay readable. */
-    static final ReadLimits NO_COUNT_LIMITS =
+    public static final ReadLimits NO_COUNT_LIMITS =
             ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
     private static final int MAX_RETAINED_CHARS = 16 * 1024;

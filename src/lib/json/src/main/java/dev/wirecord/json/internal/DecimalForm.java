@@ -20,9 +20,6 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
     private static final int MAX_NUMBER_CHARS = 1000;
     private static final int MAX_NUMBER_EXPONENT = 308;
 
-    // A higher scale is written as an exponent, so that a few bytes cannot become thousands of zeros.
-    private static final int MAX_PLAIN_SCALE = 64;
-
     private final BytesForm unscaled;
 
     DecimalForm(StructForm struct, List<ScalarForm> parts) {
@@ -56,7 +53,7 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
         Input in = bytes.in;
         int scale = in.readInt32();
         int length = unscaled.readLength(in);
-        if (scale < 0 || scale > MAX_PLAIN_SCALE || length == 0 || length >= Long.BYTES) {
+        if (scale < 0 || scale > DecimalText.MAX_PLAIN_SCALE || length == 0 || length >= Long.BYTES) {
             return false;
         }
         long value = in.readInt8();
@@ -80,7 +77,7 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
 
     @Override
     void append(BigDecimal value, Decoding bytes) {
-        String text = value.scale() >= 0 && value.scale() <= MAX_PLAIN_SCALE ? value.toPlainString() : value.toString();
+        String text = DecimalText.of(value);
         if (text.length() > MAX_NUMBER_CHARS || value.precision() - value.scale() > MAX_NUMBER_EXPONENT) {
             bytes.appendQuoted(text);
         } else {
