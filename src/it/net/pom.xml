@@ -58,6 +58,8 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <configuration>
           <cloneProjectsTo>${it.directory}/target/it-net</cloneProjectsTo>
+          <!-- The build ends with this module, and one project at a time leaves a core idle. -->
+          <parallelThreads>2</parallelThreads>
           <pomExcludes combine.self="override"/>
           <pomIncludes>
             <pomInclude>fork/pom.xml</pomInclude>

@@ -162,6 +162,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- These tests mostly wait for brokers and timeouts: two JVMs leave the cores half idle. -->
+          <forkCount>3</forkCount>
           <systemPropertyVariables>
             <older-clients>${older-clients}/older.jar</older-clients>
             <oldest-clients>${older-clients}/oldest.jar</oldest-clients>
