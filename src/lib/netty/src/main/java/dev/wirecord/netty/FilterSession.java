@@ -191,7 +191,7 @@ final class FilterSession {
         unused = filtered.response()
                 .thenAccept(response -> tasks.submit(() -> {
                     call.complete(response, filtered.outcome());
-                    if (response.isDisconnect()) {
+                    if (response.closesConnection()) {
                         discardInput();
                     }
                 }));
@@ -221,6 +221,9 @@ final class FilterSession {
                 }
             } finally {
                 call.release();
+            }
+            if (response.closesConnection()) {
+                endStartedCalls();
             }
         }
     }

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,9 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     private final InFlightLimits limits;
     private final @Nullable Consumer<? super RequestMetrics> listener;
 
-    private volatile @Nullable String principal;
+    /** Null once the connection has it, so that it does not replace one that a filter sets later. */
+    private final AtomicReference<@Nullable String> newPrincipal = new AtomicReference<>();
+
     private @Nullable FilterSession session;
     private @Nullable FilterConnection connection;
 
@@ -72,7 +75,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     /** Sets the principal that filters see from the next request on, after SASL authentication has succeeded. Thread-safe. */
     public void setPrincipal(String authenticated) {
-        principal = Objects.requireNonNull(authenticated, "authenticated");
+        newPrincipal.set(Objects.requireNonNull(authenticated, "authenticated"));
     }
 
     @Override
@@ -97,7 +100,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
             brokerId.ifPresent(connection::setBrokerId);
             clientCertificate(ctx).ifPresent(connection::setClientCertificate);
         }
-        String authenticated = principal;
+        String authenticated = newPrincipal.getAndSet(null);
         if (authenticated != null) {
             connection.setPrincipal(authenticated);
         }

@@ -44,6 +44,23 @@ class ClosingTest extends EmbeddedHandlerFixture {
     }
 
     @Test
+    void closesAfterTheLastResponse() {
+        install(handler((request, context, next) -> request.correlationId() == 2
+                ? completedFuture(request.responseFrom(ByteBuffer.wrap(heartbeatResponse(2, 0)))
+                        .thenDisconnect())
+                : next.send(request)));
+
+        channel.writeInbound(direct(heartbeat(1, "a"), heartbeat(2, "b"), heartbeat(3, "c")));
+        assertForwarded(heartbeat(1, "a"));
+        assertTrue(channel.isOpen());
+        ChannelFuture unused = channel.writeAndFlush(direct(heartbeatResponse(1, 0)));
+
+        assertClientGot(heartbeatResponse(1, 0), heartbeatResponse(2, 0));
+        assertFalse(channel.isOpen());
+        assertOutcomes(Outcome.RESPONDED, Outcome.RESPONDED);
+    }
+
+    @Test
     void anUnknownApiOrAnEmptyFrameIsNeverForwarded() {
         byte[] unknown = heartbeat(1, "a");
         ByteBuffer.wrap(unknown).putShort(4, (short) 999);

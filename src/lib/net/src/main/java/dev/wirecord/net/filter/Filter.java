@@ -3,6 +3,7 @@ package dev.wirecord.net.filter;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.entity.PartialRejection;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Intercepts the requests of every API, and their responses.
@@ -13,7 +14,8 @@ import java.util.concurrent.CompletionStage;
  *         : next.send(request);
  * }</pre>
  *
- * <p>One instance serves all connections, so it must be thread-safe. It should not block: on Netty it runs on an event loop.
+ * <p>One instance serves all connections, so it must be thread-safe; {@link #perConnection} creates one for each. It should not
+ * block: on Netty it runs on an event loop.
  */
 @FunctionalInterface
 public interface Filter {
@@ -44,5 +46,25 @@ public interface Filter {
      */
     static Filter authorize(EntityPolicy policy) {
         return new AuthorizingFilter(policy);
+    }
+
+    /**
+     * Creates a filter that has an instance of its own for each connection. Keep the state of a client there, and not in a map
+     * by remote address: a later connection can have the same address and port.
+     *
+     * <pre>{@code
+     * Filter.perConnection(connection -> {
+     *     Quota quota = quotas.open();
+     *     connection.onClose(quota::close);
+     *     return (request, context, next) -> quota.acquire().thenCompose(granted -> next.send(request));
+     * });
+     * }</pre>
+     *
+     * @param factory called when the connection's first request reaches this filter, and must not block. If it throws, that
+     *     request fails as if the filter had thrown, and the next one calls it again. Except on Netty, an instance can get a
+     *     response on one thread while it gets the next request on another
+     */
+    static Filter perConnection(Function<? super ClientConnection, ? extends Filter> factory) {
+        return new PerConnectionFilter(factory);
     }
 }

@@ -27,6 +27,7 @@ public final class FilterCall {
     private final BufferLeases buffers = new BufferLeases();
 
     private volatile boolean isUpstreamClosed;
+    private volatile boolean isLast;
 
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
@@ -202,6 +203,12 @@ public final class FilterCall {
         return timeoutNanos;
     }
 
+    /** Makes this the connection's last call, whatever response the earlier filters return. */
+    void closeAfterResponse() {
+        isLast = true;
+        connection.refuseRequests();
+    }
+
     void cancel() {
         end(Outcome.DISCONNECTED, Response::disconnect);
     }
@@ -224,7 +231,7 @@ public final class FilterCall {
     private void publish(Supplier<Response> result) {
         connection.watchdog().remove(this);
         try {
-            response.complete(result.get());
+            response.complete(isLast ? result.get().thenDisconnect() : result.get());
         } catch (RuntimeException | Error e) { // such as a request that cannot be decoded
             LOG.log(Level.DEBUG, "Cannot create an error response, so the connection is closed", e);
             response.complete(Response.disconnect());

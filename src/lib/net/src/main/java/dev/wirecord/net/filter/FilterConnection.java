@@ -35,10 +35,11 @@ public final class FilterConnection implements AutoCloseable {
     private final List<TopicNames> topicNames;
 
     private final AtomicInteger ownRequests = new AtomicInteger();
+    private final ClientConnection client = new ClientConnection();
 
     private volatile OptionalInt brokerId = OptionalInt.empty();
     private volatile @Nullable X509Certificate certificate;
-    private volatile @Nullable String principal;
+    private volatile boolean isClosing;
 
     private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
 
@@ -60,9 +61,14 @@ public final class FilterConnection implements AutoCloseable {
         certificate = Objects.requireNonNull(verified, "verified");
     }
 
-    /** Sets the user name of later requests, which the transport has authenticated. */
+    /** Sets the user name of later requests, which the transport has authenticated. It replaces one that a filter has set. */
     public void setPrincipal(String authenticated) {
-        principal = Objects.requireNonNull(authenticated, "authenticated");
+        client.setPrincipal(authenticated);
+    }
+
+    /** Returns the user name that the transport or a filter has set last. */
+    public Optional<String> principal() {
+        return client.principal();
     }
 
     /**
@@ -84,6 +90,10 @@ public final class FilterConnection implements AutoCloseable {
                         "the previous request is still in the filters; wait for FilterCall.forwarded() first");
             }
             previousForwarded = call.forwardedFuture();
+        }
+        if (isClosing) {
+            call.skipFilters(Response.disconnect(), Outcome.DISCONNECTED);
+            return call;
         }
         try {
             admit(parts, call);
@@ -120,10 +130,14 @@ public final class FilterConnection implements AutoCloseable {
         call.skipFilters(Response.disconnect(), Outcome.FAILED);
     }
 
-    /** Ends all unfinished and later calls with {@link Response#disconnect()}. They forward nothing more. */
+    /**
+     * Ends all unfinished and later calls with {@link Response#disconnect()}. They forward nothing more. Then
+     * runs the filters' {@linkplain ClientConnection#onClose close callbacks}, so call it whenever a connection ends.
+     */
     @Override
     public void close() {
         watchdog.close().forEach(FilterCall::cancel);
+        client.close();
     }
 
     List<Filter> filters() {
@@ -159,7 +173,12 @@ public final class FilterConnection implements AutoCloseable {
         return Optional.ofNullable(certificate);
     }
 
-    Optional<String> principal() {
-        return Optional.ofNullable(principal);
+    ClientConnection client() {
+        return client;
+    }
+
+    /** Ends later requests before any filter sees them, also on a transport that ignores {@link Response#closesConnection}. */
+    void refuseRequests() {
+        isClosing = true;
     }
 }

@@ -31,10 +31,16 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
         }
         CompletionStage<Response> response =
                 index < connection.filters().size() ? filter(request) : sendUpstream(request);
-        return lease.endAfter(response.handle((result, error) -> error == null
-                ? Objects.requireNonNull(result, "a stage completed with null instead of a Response")
-                        .forRequest(request)
-                : recover(request, unwrap(error))));
+        return lease.endAfter(response.handle(
+                (result, error) -> error == null ? accept(request, result) : recover(request, unwrap(error))));
+    }
+
+    private Response accept(Request request, Response result) {
+        Objects.requireNonNull(result, "a stage completed with null instead of a Response");
+        if (result.hasBody() && result.closesConnection()) {
+            call.closeAfterResponse();
+        }
+        return result.forRequest(request);
     }
 
     private CompletionStage<Response> filter(Request request) {

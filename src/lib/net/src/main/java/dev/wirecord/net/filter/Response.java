@@ -22,17 +22,19 @@ public final class Response {
 
     private record Content(Request request, FrameParts frame) {}
 
-    private static final Response NONE = new Response(null);
-    private static final Response DISCONNECT = new Response(null);
+    private static final Response NONE = new Response(null, false);
+    private static final Response DISCONNECT = new Response(null, true);
 
     private final @Nullable Content content;
+    private final boolean closesConnection;
 
-    private Response(@Nullable Content content) {
+    private Response(@Nullable Content content, boolean closesConnection) {
         this.content = content;
+        this.closesConnection = closesConnection;
     }
 
     static Response of(Request request, FrameParts frame) {
-        return new Response(new Content(request, frame));
+        return new Response(new Content(request, frame), false);
     }
 
     static Response encode(Request request, ResponseHeader header, Object body) {
@@ -52,15 +54,27 @@ public final class Response {
         return DISCONNECT;
     }
 
+    /**
+     * Returns this response as the last one of its connection, which closes when it has been sent. No further request enters
+     * the filters. Once a filter has returned it, the connection closes even if an earlier filter replaces the response.
+     */
+    public Response thenDisconnect() {
+        return content == null ? DISCONNECT : new Response(content, true);
+    }
+
+    /** Returns whether this is {@link #disconnect()} or the result of {@link #thenDisconnect()}. */
+    public boolean closesConnection() {
+        return closesConnection;
+    }
+
     /** Returns false for {@link #none()} and {@link #disconnect()}. */
     public boolean hasBody() {
         return content != null;
     }
 
     /** Returns whether this is {@link #disconnect()}. */
-    @SuppressWarnings("ReferenceEquality") // there is one instance
     public boolean isDisconnect() {
-        return this == DISCONNECT;
+        return closesConnection && content == null;
     }
 
     /**
@@ -99,7 +113,7 @@ public final class Response {
             return this;
         }
         Request request = content.request();
-        return of(
+        return with(
                 request, new FrameParts(request.codecs().entities().rename(request.entityContext(), frame(), mapper)));
     }
 
@@ -119,7 +133,7 @@ public final class Response {
         Request request = content.request();
         ByteBuffer replaced =
                 new BrokerAddresses(request.codecs().registry(), replacement).replace(request.id(), frame());
-        return of(request, new FrameParts(replaced));
+        return with(request, new FrameParts(replaced));
     }
 
     /**
@@ -140,7 +154,7 @@ public final class Response {
             return this;
         }
         if (!request.expectsResponse()) {
-            return NONE;
+            return closesConnection ? DISCONNECT : NONE;
         }
         if (content == null || !content.request().id().equals(request.id())) {
             throw new IllegalStateException("expected the response to " + request + ", but got " + this
@@ -151,7 +165,11 @@ public final class Response {
 
     /** Returns this response as decoded with another request's codecs. */
     Response with(Request request) {
-        return content == null ? this : of(request, content.frame());
+        return content == null ? this : with(request, content.frame());
+    }
+
+    private Response with(Request request, FrameParts frame) {
+        return new Response(new Content(request, frame), closesConnection);
     }
 
     private Content content() {

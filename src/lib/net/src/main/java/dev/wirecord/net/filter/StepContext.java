@@ -33,6 +33,19 @@ final class StepContext implements FilterContext {
         this.principal = connection.principal();
     }
 
+    /** Returns the implementation behind a context, for the built-in filters that need more than its public methods. */
+    static StepContext of(FilterContext context) {
+        if (context instanceof StepContext own) {
+            return own;
+        }
+        throw new IllegalArgumentException("context must be the one that the filter chain passed, but was a "
+                + context.getClass().getName());
+    }
+
+    ClientConnection client() {
+        return connection.client();
+    }
+
     @Override
     public int apiVersion() {
         return header.requestApiVersion();

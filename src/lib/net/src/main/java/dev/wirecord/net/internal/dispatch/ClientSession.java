@@ -57,10 +57,16 @@ public final class ClientSession {
     /** Sets the principal of all later requests. */
     public void authenticatedAs(String user) {
         principal = user;
+        FilterConnection open = filters;
+        if (open != null) {
+            open.setPrincipal(user);
+        }
     }
 
-    Optional<String> principal() {
-        return Optional.ofNullable(principal);
+    private Optional<String> principal() {
+        // A filter can set it too.
+        FilterConnection open = filters;
+        return open == null ? Optional.ofNullable(principal) : open.principal();
     }
 
     /** Creates the filters' state for this connection, which is closed with it. */

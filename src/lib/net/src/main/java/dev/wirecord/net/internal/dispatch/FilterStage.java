@@ -48,7 +48,7 @@ public final class FilterStage implements Handler {
 
     @Override
     public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
-        session.principal().ifPresent(filters::setPrincipal);
+
         FilterCall call = filters.handle(request.exchange().frame(), outgoing -> forward(request, outgoing));
         // Like every stage, it returns only when the request has been passed on, which authentication and closing rely
         // on.
@@ -58,6 +58,9 @@ public final class FilterStage implements Handler {
         }
         rethrow(closeReason);
         return call.response().thenApply(response -> {
+            if (response.hasBody() && response.closesConnection()) {
+                request.markLast();
+            }
             if (call.outcome() == Outcome.FAILED || call.outcome() == Outcome.TIMED_OUT) {
                 request.markFailed(call.outcome());
             }
