@@ -2,12 +2,12 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
-import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.transport.Acceptor;
 import dev.wirecord.net.internal.transport.ListenerConfig;

@@ -4,6 +4,7 @@ import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.authentication.ClientAuthenticator;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
@@ -23,9 +24,6 @@ public final class Reauthenticator implements InFlightRequests.WriteGate {
     private static final double MARGIN = 0.15;
 
     private static final long MIN_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-
-    /** Brokers reject more frequent re-authentication. */
-    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Bounds the memory for tracking acks=0 requests in a very long session. */
     private static final int MAX_WINDOW = 10_000;
@@ -107,6 +105,6 @@ public final class Reauthenticator implements InFlightRequests.WriteGate {
         clock.pause(notBefore - System.nanoTime());
         inFlight.sleep(clock.remainingPause());
         authenticate(ClientHandshake.onWriterThread(inFlight, clientId, Deadline.in(connectTimeout)));
-        notBefore = System.nanoTime() + MIN_INTERVAL_NANOS;
+        notBefore = System.nanoTime() + ClientAuthenticator.MIN_INTERVAL_NANOS;
     }
 }

@@ -1,13 +1,13 @@
 package dev.wirecord.net.internal.cluster;
 
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.RejectionLog;
-import dev.wirecord.net.internal.server.ServerAuthenticator;
 import dev.wirecord.net.internal.server.ServerConnection;
 import dev.wirecord.net.internal.server.UnsupportedRequestException;
 import dev.wirecord.net.internal.transport.ListenerConfig;

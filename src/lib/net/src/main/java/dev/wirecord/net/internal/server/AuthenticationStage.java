@@ -5,6 +5,7 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
@@ -38,7 +39,8 @@ final class AuthenticationStage implements Handler {
         if (!awaitPreviousStep(request)) {
             return PipelineResponse.close().now();
         }
-        if (!authenticator.admit(request)) {
+        PipelineStep step = new PipelineStep(request);
+        if (!authenticator.admit(step)) {
             return dispatcher.knows(request.id())
                     ? dispatcher
                             .responses()
@@ -46,7 +48,7 @@ final class AuthenticationStage implements Handler {
                             .now()
                     : PipelineResponse.close().now();
         }
-        boolean wasStep = authenticator.isStep(request);
+        boolean wasStep = authenticator.isStep(step);
         CompletionStage<PipelineResponse> response = next.handle(request);
         // After a rule's delay, a handshake that came too soon may have started re-authentication after all.
         boolean isStep = wasStep || authenticator.isPending();
@@ -78,9 +80,10 @@ final class AuthenticationStage implements Handler {
             return new Outcome(body, false);
         }
         // After an error in ApiVersions, clients retry on the same connection (KIP-511).
-        boolean closesConnection = ServerAuthenticator.isSasl(request);
+        PipelineStep step = new PipelineStep(request);
+        boolean closesConnection = step.isSasl();
         if (closesConnection) {
-            ServerAuthenticator.closeAfter(request, "a rule failed " + request);
+            ServerAuthenticator.closeAfter(step, "a rule failed " + request);
         }
         return new Outcome(null, closesConnection);
     }

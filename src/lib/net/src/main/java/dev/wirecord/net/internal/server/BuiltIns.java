@@ -1,11 +1,16 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -34,8 +39,9 @@ final class BuiltIns implements RuleChain.Terminal {
             return ResponseFactory.builtIn(request, offered.response(request.exchange()))
                     .now();
         }
-        if (ServerAuthenticator.isSasl(request)) {
-            return authenticator.authenticate(request).now();
+        PipelineStep step = new PipelineStep(request);
+        if (step.isSasl()) {
+            return authenticate(step).now();
         }
         // A broker handles one request of a connection at a time: a Fetch never sees a Produce that came after it.
         request.session().await(previous);
@@ -43,5 +49,20 @@ final class BuiltIns implements RuleChain.Terminal {
         // Not the response itself, which an idle connection would keep in memory.
         previous = response.thenRun(() -> {}).toCompletableFuture();
         return response;
+    }
+
+    private PipelineResponse authenticate(PipelineStep step) throws ProtocolException {
+        Exchange exchange = step.request().exchange();
+        if (!step.isToken()) {
+            return ResponseFactory.builtIn(
+                    step.request(),
+                    authenticator.authenticate(
+                            step, exchange.request(Catalog.FRAMES).body()));
+        }
+        ByteBuffer frame = exchange.frame();
+        return authenticator
+                .rawToken(step, frame.position(frame.position() + Integer.BYTES))
+                .<PipelineResponse>map(PipelineResponse.Frame::new)
+                .orElse(PipelineResponse.close());
     }
 }

@@ -14,6 +14,7 @@ import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.schema.Versions;
 import java.util.List;

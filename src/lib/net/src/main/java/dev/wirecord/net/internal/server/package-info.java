@@ -1,4 +1,4 @@
-/** Request handling for servers that respond themselves: authentication and version negotiation. */
+/** Request handling for servers that respond themselves: the authentication stage and version negotiation. */
 @NullMarked
 package dev.wirecord.net.internal.server;
 

@@ -1,7 +1,8 @@
-package dev.wirecord.net.internal.server;
+package dev.wirecord.net.internal.authentication;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
@@ -9,10 +10,6 @@ import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.kafka.SaslHandshakeResponseBuilder;
-import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.dispatch.PipelineRequest;
-import dev.wirecord.net.internal.dispatch.PipelineResponse;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -20,21 +17,42 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SASL state machine of one connection, with re-authentication (KIP-368). It accepts and rejects what a broker does. Only
- * the thread that reads the connection's requests may use it.
+ * The SASL state machine of one connection, with re-authentication (KIP-368). It accepts and rejects what a broker does. It takes
+ * one request at a time; only {@link #isPending} may be called concurrently.
  */
 public final class ServerAuthenticator {
     /** The APIs that every listener responds to, with or without SASL. */
-    static final Set<Integer> CONNECTION_APIS =
+    public static final Set<Integer> CONNECTION_APIS =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
     private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
+
+    /** A request or raw token, and the connection that it arrived on. Its {@code toString} must reveal no secret. */
+    public interface Step {
+        RequestId id();
+
+        boolean isToken();
+
+        /** Returns the client's address, for the log. */
+        String client();
+
+        void setPrincipal(String user);
+
+        /** Closes the connection after the response to this step. */
+        void markLast();
+
+        /** Returns whether this is a SaslHandshake, a SaslAuthenticate or a raw token. */
+        default boolean isSasl() {
+            return isToken() || id().apiKey() == ApiKeys.SASL_HANDSHAKE || id().apiKey() == ApiKeys.SASL_AUTHENTICATE;
+        }
+    }
 
     /** What the client must send next. */
     private enum State {
@@ -51,7 +69,7 @@ public final class ServerAuthenticator {
     private final @Nullable SaslUsers users;
     private final SessionLifetime lifetime;
 
-    private State state;
+    private volatile State state;
     private @Nullable SaslServer server;
     private @Nullable String principal;
 
@@ -72,19 +90,13 @@ public final class ServerAuthenticator {
         return users == null ? Set.of(ApiKeys.API_VERSIONS) : CONNECTION_APIS;
     }
 
-    /** Returns whether a request is a SaslHandshake, a SaslAuthenticate or a raw token. */
-    static boolean isSasl(PipelineRequest request) {
-        int apiKey = request.id().apiKey();
-        return request.exchange().isToken() || apiKey == ApiKeys.SASL_HANDSHAKE || apiKey == ApiKeys.SASL_AUTHENTICATE;
-    }
-
     /** Returns whether authentication or re-authentication has yet to succeed. */
-    boolean isPending() {
+    public boolean isPending() {
         return state != State.COMPLETE;
     }
 
     /** Returns whether a request is a step of authentication or re-authentication. */
-    boolean isStep(PipelineRequest request) {
+    public boolean isStep(Step request) {
         return isPending() || (request.id().apiKey() == ApiKeys.SASL_HANDSHAKE && lifetime.allowsReauthentication());
     }
 
@@ -95,18 +107,18 @@ public final class ServerAuthenticator {
      * @return false if the request has failed the authentication, and must get ILLEGAL_SASL_STATE
      * @throws ProtocolException if the connection must close without a response
      */
-    boolean admit(PipelineRequest request) throws ProtocolException {
+    public boolean admit(Step request) throws ProtocolException {
         if (state == State.MECHANISM_CHANGED) {
             throw new ProtocolException("the SASL mechanism must not change at re-authentication");
         }
-        boolean isToken = request.exchange().isToken();
+        boolean isToken = request.isToken();
         if (isToken != (state == State.RAW_TOKEN)) {
             throw new ProtocolException(
                     isToken
                             ? "it sent a frame without a request header"
                             : "expected a raw SASL token after SaslHandshake v0");
         }
-        if (isSasl(request)
+        if (request.isSasl()
                 || (state == State.API_VERSIONS_OR_HANDSHAKE && request.id().apiKey() == ApiKeys.API_VERSIONS)) {
             return true;
         }
@@ -118,7 +130,7 @@ public final class ServerAuthenticator {
         return true;
     }
 
-    private void requireSession(PipelineRequest request) throws ProtocolException {
+    private void requireSession(Step request) throws ProtocolException {
         if (isPending()) {
             throw new ProtocolException("it is not authenticated: expected SaslHandshake, but got " + request);
         }
@@ -129,7 +141,7 @@ public final class ServerAuthenticator {
     }
 
     /** Takes the successful response to a step as the client gets it, which a rule may have created or changed. */
-    void onSuccess(Object response) {
+    public void onSuccess(Object response) {
         if (response instanceof ApiVersionsResponse && state == State.API_VERSIONS_OR_HANDSHAKE) {
             state = State.HANDSHAKE;
         } else if (response instanceof SaslAuthenticateResponse last && state == State.COMPLETE) {
@@ -137,20 +149,18 @@ public final class ServerAuthenticator {
         }
     }
 
-    /** Handles a SASL request to which no rule has responded. */
-    PipelineResponse authenticate(PipelineRequest request) throws ProtocolException {
-        if (request.exchange().isToken()) {
-            return rawToken(request);
-        }
-        Object body = request.exchange().request(Catalog.FRAMES).body();
-        return ResponseFactory.builtIn(
-                request,
-                body instanceof SaslHandshakeRequest handshake
-                        ? handshake(request, handshake.mechanism())
-                        : saslAuthenticate(request, ((SaslAuthenticateRequest) body).authBytes()));
+    /**
+     * Returns the response to a SaslHandshake or SaslAuthenticate request. The latter can block on a credential callback.
+     *
+     * @throws ProtocolException if the connection must close without a response
+     */
+    public Object authenticate(Step request, Object body) throws ProtocolException {
+        return body instanceof SaslHandshakeRequest handshake
+                ? handshake(request, handshake.mechanism())
+                : saslAuthenticate(request, ((SaslAuthenticateRequest) body).authBytes());
     }
 
-    private SaslHandshakeResponse handshake(PipelineRequest request, String mechanism) throws ProtocolException {
+    private SaslHandshakeResponse handshake(Step request, String mechanism) throws ProtocolException {
         SaslHandshakeResponseBuilder response = new SaslHandshakeResponseBuilder();
         if (users == null || !isStep(request)) {
             requireSession(request);
@@ -187,8 +197,7 @@ public final class ServerAuthenticator {
         state = handshakeVersion == 0 ? State.RAW_TOKEN : State.SASL_AUTHENTICATE;
     }
 
-    private SaslAuthenticateResponse saslAuthenticate(PipelineRequest request, ByteBuffer token)
-            throws ProtocolException {
+    private SaslAuthenticateResponse saslAuthenticate(Step request, ByteBuffer token) throws ProtocolException {
         SaslAuthenticateResponseBuilder response = new SaslAuthenticateResponseBuilder();
         if (state != State.SASL_AUTHENTICATE) {
             requireSession(request);
@@ -212,22 +221,22 @@ public final class ServerAuthenticator {
         }
     }
 
-    private PipelineResponse rawToken(PipelineRequest request) {
-        ByteBuffer frame = request.exchange().frame();
+    /** Returns the frame that responds to a raw token, or empty if the connection must close without one. It can block. */
+    public Optional<ByteBuffer> rawToken(Step request, ByteBuffer token) {
         try {
-            byte[] challenge = evaluate(request, frame.position(frame.position() + Integer.BYTES));
-            return new PipelineResponse.Frame(ByteBuffer.allocate(Integer.BYTES + challenge.length)
+            byte[] challenge = evaluate(request, token);
+            return Optional.of(ByteBuffer.allocate(Integer.BYTES + challenge.length)
                     .putInt(challenge.length)
                     .put(challenge)
                     .flip());
         } catch (SaslException e) {
             fail(request, e.getMessage());
             // A raw token has no error code, so brokers close the connection without a response.
-            return PipelineResponse.close();
+            return Optional.empty();
         }
     }
 
-    private byte[] evaluate(PipelineRequest request, ByteBuffer token) throws SaslException {
+    private byte[] evaluate(Step request, ByteBuffer token) throws SaslException {
         SaslServer current = Objects.requireNonNull(server);
         byte[] bytes = new byte[token.remaining()];
         token.duplicate().get(bytes);
@@ -238,25 +247,25 @@ public final class ServerAuthenticator {
                 throw new SaslException("The principal must not change at re-authentication.");
             }
             principal = user;
-            request.session().authenticatedAs(user);
+            request.setPrincipal(user);
             lifetime.start();
             state = State.COMPLETE;
         }
         return challenge == null ? new byte[0] : challenge;
     }
 
-    boolean hasFailed() {
+    public boolean hasFailed() {
         return state == State.FAILED;
     }
 
-    private void fail(PipelineRequest request, @Nullable String reason) {
+    private void fail(Step request, @Nullable String reason) {
         state = State.FAILED;
         closeAfter(request, reason);
     }
 
     /** Logs a failed authentication, and closes the connection after the response. Any thread may call this. */
-    static void closeAfter(PipelineRequest request, @Nullable String reason) {
+    public static void closeAfter(Step request, @Nullable String reason) {
         request.markLast();
-        LOG.log(Level.INFO, "Authentication failed for " + request.exchange().client() + ": " + reason);
+        LOG.log(Level.INFO, "Authentication failed for " + request.client() + ": " + reason);
     }
 }

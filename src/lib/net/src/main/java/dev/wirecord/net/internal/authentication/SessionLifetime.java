@@ -1,4 +1,4 @@
-package dev.wirecord.net.internal.server;
+package dev.wirecord.net.internal.authentication;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
