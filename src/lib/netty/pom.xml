@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-netty</artifactId>
   <name>Wirecord Netty</name>
-  <description>Netty handlers for Kafka's protocol: a frame decoder, a frame encoder and a handler that runs a filter chain.</description>
+  <description>Netty handlers for Kafka's protocol: a frame decoder, a frame encoder, a handler that runs a filter chain and a relay to a broker.</description>
 
   <dependencies>
     <dependency>

@@ -5,6 +5,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.netty.KafkaFilterHandler;
 import dev.wirecord.netty.KafkaFrameDecoder;
+import dev.wirecord.netty.KafkaRelay;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -103,7 +104,8 @@ public final class Gateway implements AutoCloseable {
                         if (tls != null) {
                             client.pipeline().addLast(newSslHandler());
                         }
-                        client.pipeline().addLast(new KafkaFrameDecoder(), filters.build(), new Relay(broker.get()));
+                        client.pipeline()
+                                .addLast(new KafkaFrameDecoder(), filters.build(), new KafkaRelay(broker.get()));
                     }
                 })
                 .bind(host, port)

@@ -30,7 +30,7 @@ final class FilterSession {
     private static final Logger LOG = System.getLogger(KafkaFilterHandler.class.getName());
 
     /** Bounds a graceful close if the client does not read, or the broker does not respond. */
-    private static final int CLOSE_TIMEOUT_SECONDS = 30;
+    static final int CLOSE_TIMEOUT_SECONDS = 30;
 
     private final ChannelHandlerContext ctx;
     private final Supplier<FilterConnection> connector;

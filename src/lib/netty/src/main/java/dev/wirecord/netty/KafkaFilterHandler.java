@@ -12,8 +12,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.UnsupportedMessageTypeException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link FilterChain} in the pipeline of a client's channel. Use one instance per channel.
  *
  * <pre>{@code
- * channel.pipeline().addLast(new KafkaFrameDecoder(), KafkaFilterHandler.builder(chain).build(), relay);
+ * channel.pipeline().addLast(new KafkaFrameDecoder(), KafkaFilterHandler.builder(chain).build(), new KafkaRelay(broker));
  * }</pre>
  *
  * <p><b>Requests</b> pass through the filters and reach the next handler as {@link ByteBuf} frames, as do the filters' own
- * requests. That handler must release each frame, normally by writing it to a broker, and flush in {@code
- * channelReadComplete}. It writes one response frame for each request, in order, except for Produce with {@code acks=0}.
+ * requests. That handler is normally a {@link KafkaRelay}. Any other must release each frame, flush in {@code
+ * channelReadComplete}, and write one response frame for each request, in order, except for Produce with {@code acks=0}.
  *
  * <p><b>Responses</b> pass through the filters and leave in request order. The future of a write completes when the filters
  * have been given the frame, which may never reach the client. From then on this handler owns the buffer.
@@ -58,7 +56,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     /** Null once the connection has it, so that it does not replace one that a filter sets later. */
     private final AtomicReference<@Nullable String> newPrincipal = new AtomicReference<>();
 
-    private @Nullable FilterSession session;
+    private volatile @Nullable FilterSession session;
     private @Nullable FilterConnection connection;
 
     private KafkaFilterHandler(Builder builder) {
@@ -85,6 +83,10 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         session = new FilterSession(ctx, () -> connection(ctx), limits, listener);
     }
 
+    boolean isInstalled() {
+        return session != null;
+    }
+
     private FilterSession session() {
         return Objects.requireNonNull(session, "the handler is not in a pipeline");
     }
@@ -92,11 +94,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     /** Connects at the first request, because the TLS handshake is complete by then. */
     private FilterConnection connection(ChannelHandlerContext ctx) {
         if (connection == null) {
-            SocketAddress remote = ctx.channel().remoteAddress();
-            connection = chain.connect(
-                    remote instanceof InetSocketAddress inet
-                            ? inet
-                            : InetSocketAddress.createUnresolved(String.valueOf(remote), 0));
+            connection = chain.connect(SocketAddresses.toInet(ctx.channel().remoteAddress()));
             brokerId.ifPresent(connection::setBrokerId);
             clientCertificate(ctx).ifPresent(connection::setClientCertificate);
         }

@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.requests.RequestUtils;
 final class KafkaFrames {
 
     static final short PRODUCE_VERSION = 12;
+    static final short FETCH_VERSION = 12;
     static final short HEARTBEAT_VERSION = 4;
 
     private KafkaFrames() {}
@@ -45,6 +48,17 @@ final class KafkaFrames {
                         .setPartitionData(List.of(
                                 new ProduceRequestData.PartitionProduceData().setRecords(records(valueBytes)))));
         return request(correlationId, PRODUCE_VERSION, request);
+    }
+
+    static byte[] fetch(int correlationId) {
+        return request(correlationId, FETCH_VERSION, new FetchRequestData());
+    }
+
+    static byte[] fetchResponse(int correlationId, int valueBytes) {
+        FetchResponseData.FetchableTopicResponse topic = new FetchResponseData.FetchableTopicResponse()
+                .setTopic("t")
+                .setPartitions(List.of(new FetchResponseData.PartitionData().setRecords(records(valueBytes))));
+        return response(correlationId, FETCH_VERSION, new FetchResponseData().setResponses(List.of(topic)));
     }
 
     static MemoryRecords records(int valueBytes) {

@@ -13,27 +13,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterContext;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,70 +31,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What an embedded channel cannot show: other threads, half-closed sockets, TLS and the copies of a socket channel. */
-@ExtendWith(LeakCheck.class)
-class SocketTest {
+class SocketTest extends SocketFixture {
 
-    private static final int TIMEOUT_SECONDS = 30;
-
-    @SuppressWarnings("deprecation") // Netty 4.1 lacks its replacement.
-    private final EventLoopGroup threads = new io.netty.channel.nio.NioEventLoopGroup(1);
-
-    private final ExecutorService pool = Executors.newFixedThreadPool(4);
     private final CountingAllocator allocator = new CountingAllocator();
     private final BlockingQueue<byte[]> forwarded = new LinkedBlockingQueue<>();
 
     private Function<ByteBuf, ByteBuf> broker = request -> direct(heartbeatResponse(request.getInt(8), 0));
     private Consumer<Channel> beforeDecoder = channel -> {};
 
-    @AfterEach
-    void stop() throws InterruptedException {
-        assertTrue(threads.shutdownGracefully(0, TIMEOUT_SECONDS, SECONDS).await(TIMEOUT_SECONDS, SECONDS));
-        pool.shutdown();
-        assertTrue(pool.awaitTermination(TIMEOUT_SECONDS, SECONDS));
-    }
-
     private Socket connect(FilterChain chain) throws IOException {
-        Channel server = new ServerBootstrap()
-                .group(threads)
-                .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.ALLOCATOR, allocator)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        beforeDecoder.accept(channel);
-                        channel.pipeline()
-                                .addLast(
-                                        new KafkaFrameDecoder(),
-                                        KafkaFilterHandler.builder(chain).build(),
-                                        new Broker());
-                    }
-                })
-                .bind(InetAddress.getLoopbackAddress(), 0)
-                .syncUninterruptibly()
-                .channel();
-        Socket socket =
-                new Socket(InetAddress.getLoopbackAddress(), ((InetSocketAddress) server.localAddress()).getPort());
-        socket.setSoTimeout(TIMEOUT_SECONDS * 1000);
-        return socket;
+        return connect(listen(channel -> {
+            channel.config().setAllocator(allocator);
+            beforeDecoder.accept(channel);
+            channel.pipeline()
+                    .addLast(
+                            new KafkaFrameDecoder(),
+                            KafkaFilterHandler.builder(chain).build(),
+                            new Broker());
+        }));
     }
 
     private final class Broker extends ChannelInboundHandlerAdapter {
@@ -119,10 +74,6 @@ class SocketTest {
         public void channelReadComplete(ChannelHandlerContext ctx) {
             ctx.flush();
         }
-    }
-
-    private static void assertReceives(Socket socket, byte[] frame) throws IOException {
-        assertArrayEquals(frame, socket.getInputStream().readNBytes(frame.length));
     }
 
     @Test
@@ -234,9 +185,7 @@ class SocketTest {
     }
 
     @Test
-    void filtersSeeTheClientsAddressAndCertificate(@TempDir Path directory) throws Exception {
-        KeyStore store = selfSignedKeyStore(directory.resolve("alice.p12"));
-        SSLContext tls = sslContext(store);
+    void filtersSeeTheClientsAddressAndCertificate() throws Exception {
         BlockingQueue<FilterContext> contexts = new LinkedBlockingQueue<>();
         FilterChain chain = FilterChain.of((request, context, next) -> {
             contexts.add(context);
@@ -244,43 +193,22 @@ class SocketTest {
         });
         for (boolean authenticates : List.of(true, false)) {
             beforeDecoder = channel -> {
-                SSLEngine engine = tls.createSSLEngine();
+                SSLEngine engine = TestTls.CONTEXT.createSSLEngine();
                 engine.setUseClientMode(false);
                 engine.setNeedClientAuth(authenticates);
                 channel.pipeline().addLast(new SslHandler(engine));
             };
             try (Socket plain = connect(chain);
-                    Socket client = tls.getSocketFactory().createSocket(plain, "localhost", plain.getPort(), true)) {
+                    Socket client = TestTls.client(plain, "TLSv1.3")) {
                 client.getOutputStream().write(heartbeat(1, "a"));
                 assertReceives(client, heartbeatResponse(1, 0));
 
                 FilterContext context = contexts.remove();
                 assertEquals(plain.getLocalSocketAddress(), context.remoteAddress());
                 assertEquals(
-                        authenticates ? Optional.of(store.getCertificate("mykey")) : Optional.empty(),
+                        authenticates ? Optional.of(TestTls.CERTIFICATE) : Optional.empty(),
                         context.clientCertificate());
             }
         }
-    }
-
-    private static KeyStore selfSignedKeyStore(Path file) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=alice", "-storepass", "changeit"));
-        command.addAll(List.of("-keystore", file.toString()));
-        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());
-        assertEquals(0, keytool.waitFor(), output);
-        return KeyStore.getInstance(file.toFile(), "changeit".toCharArray());
-    }
-
-    private static SSLContext sslContext(KeyStore store) throws Exception {
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(store, "changeit".toCharArray());
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -1,0 +1,267 @@
+package dev.wirecord.netty;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards the requests that leave a {@link KafkaFilterHandler} to a broker, and writes the broker's responses back to it. Use
+ * one instance per client channel, as the last handler of its pipeline.
+ *
+ * <pre>{@code
+ * channel.pipeline().addLast(new KafkaFrameDecoder(), KafkaFilterHandler.builder(chain).build(), new KafkaRelay(broker));
+ * }</pre>
+ *
+ * <p>The relay connects at the first request, on the client's event loop, and stops reading from the broker while the client's
+ * channel is not writable. When either connection ends, or the relay is removed after it has connected, it closes the other
+ * connection after its pending writes. It logs the exceptions of both pipelines.
+ */
+public final class KafkaRelay extends ChannelInboundHandlerAdapter {
+
+    private static final ThrottledLog CLIENT_LOG = new ThrottledLog(KafkaRelay.class);
+    private static final ThrottledLog BROKER_LOG = new ThrottledLog(KafkaRelay.class);
+
+    private final Bootstrap template;
+    private final SocketAddress address;
+
+    private @Nullable ChannelFuture connection;
+    private boolean closed;
+
+    /** Creates a relay with a plaintext connection to the broker and Netty's default connect timeout of 30 seconds. */
+    public KafkaRelay(SocketAddress broker) {
+        this(new Bootstrap().remoteAddress(Objects.requireNonNull(broker, "broker")));
+    }
+
+    /**
+     * Creates a relay that connects with a copy of the bootstrap, which relays can therefore share.
+     *
+     * <ul>
+     *   <li>The remote address is the broker's. Options, such as the connect timeout, attributes and the resolver apply as usual.
+     *   <li>The handler is optional, and can add an {@code SslHandler}. The relay's handlers follow it, including a {@link
+     *       KafkaFrameDecoder} with the default frame limit unless the pipeline already has one.
+     *   <li>The channel type defaults to that of the client's channel. The event loop is always the client's.
+     * </ul>
+     *
+     * @throws IllegalArgumentException if the bootstrap has no remote address
+     */
+    public KafkaRelay(Bootstrap bootstrap) {
+        this.template = bootstrap.clone();
+        SocketAddress remote = template.config().remoteAddress();
+        if (remote == null) {
+            throw new IllegalArgumentException("bootstrap must have the broker's address; call remoteAddress(..)");
+        }
+        this.address = remote;
+    }
+
+    InetSocketAddress brokerAddress() {
+        return SocketAddresses.toInet(address);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext client, Object message) {
+        if (!(message instanceof ByteBuf frame)) {
+            client.fireChannelRead(message);
+            return;
+        }
+        ChannelFuture broker;
+        try {
+            broker = connection(client);
+        } catch (RuntimeException | Error e) {
+            frame.release();
+            throw e;
+        }
+        // A listener even after the connect has completed, so that no frame overtakes one that is waiting for it.
+        broker.addListener(connected -> {
+            if (connected.isSuccess()) {
+                var unused = broker.channel().write(frame, broker.channel().voidPromise());
+            } else {
+                frame.release();
+            }
+        });
+    }
+
+    /** Connects on demand, so that a client that fails authentication costs no broker connection. */
+    private ChannelFuture connection(ChannelHandlerContext client) {
+        if (!isFiltered(client)) {
+            throw new IllegalStateException("KafkaRelay requires a KafkaFilterHandler before it in the pipeline");
+        }
+        if (connection == null) {
+            connection = connect(client);
+        }
+        return connection;
+    }
+
+    /** Checked for each frame: while another thread removes or replaces the handler, Netty passes frames around it. */
+    private static boolean isFiltered(ChannelHandlerContext client) {
+        KafkaFilterHandler filters = client.pipeline().get(KafkaFilterHandler.class);
+        return filters != null && filters.isInstalled();
+    }
+
+    private ChannelFuture connect(ChannelHandlerContext client) {
+        Bootstrap bootstrap = template.clone(client.channel().eventLoop());
+        if (bootstrap.config().channelFactory() == null) {
+            bootstrap.channel(client.channel().getClass());
+        }
+        ChannelHandler custom = bootstrap.config().handler();
+        bootstrap.handler(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel broker) {
+                if (custom != null) {
+                    broker.pipeline().addLast(custom);
+                }
+                if (broker.pipeline().get(KafkaFrameDecoder.class) == null) {
+                    broker.pipeline().addLast(new KafkaFrameDecoder());
+                }
+                broker.pipeline().addLast(new ResponseHandler(client));
+                // The relay depends on both, whatever the bootstrap says.
+                broker.config().setAutoRead(true);
+                broker.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+            }
+        });
+        return bootstrap.connect().addListener(connected -> {
+            if (!connected.isSuccess()) {
+                BROKER_LOG.log(Level.WARNING, "Cannot connect to the broker " + address, connected.cause());
+                var unused = client.close();
+            }
+        });
+    }
+
+    private void whenConnected(Consumer<Channel> action) {
+        ChannelFuture broker = connection;
+        if (broker != null) {
+            broker.addListener(connected -> {
+                if (connected.isSuccess()) {
+                    action.accept(broker.channel());
+                }
+            });
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext client) {
+        whenConnected(Channel::flush);
+        client.fireChannelReadComplete();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext client) {
+        if (!closed) {
+            whenConnected(broker -> broker.config().setAutoRead(client.channel().isWritable()));
+        }
+        client.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext client) {
+        closeBrokerConnection();
+        client.fireChannelInactive();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext client) {
+        if (connection != null && !closed) {
+            closeBrokerConnection();
+            var unused = client.close();
+        }
+    }
+
+    /** Closes after the pending writes, which can be requests with acks=0. */
+    private void closeBrokerConnection() {
+        closed = true;
+        whenConnected(broker -> {
+            // A broker that cannot write its response does not read the next request.
+            broker.config().setAutoRead(true);
+            Runnable close = () -> {
+                var unused = broker.close();
+            };
+            Future<?> timeout =
+                    broker.eventLoop().schedule(close, FilterSession.CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            broker.closeFuture().addListener(done -> timeout.cancel(false));
+            broker.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        });
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext client, Throwable cause) {
+        CLIENT_LOG.log(
+                levelOf(cause),
+                "Closing the connection from " + client.channel().remoteAddress(),
+                cause);
+        // After a failure of the client's stream, the filter handler finishes the earlier requests and then closes.
+        if (!(cause instanceof IOException || cause instanceof DecoderException) || !isFiltered(client)) {
+            var unused = client.close();
+        }
+    }
+
+    private static Level levelOf(Throwable clientFailure) {
+        if (clientFailure instanceof IOException) {
+            return Level.DEBUG;
+        }
+        return clientFailure instanceof DecoderException ? Level.INFO : Level.WARNING;
+    }
+
+    /** The last handler of the broker's pipeline. */
+    private final class ResponseHandler extends ChannelInboundHandlerAdapter {
+        private final ChannelHandlerContext client;
+
+        ResponseHandler(ChannelHandlerContext client) {
+            this.client = client;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext broker, Object frame) {
+            if (isFiltered(client)) {
+                var unused = client.write(frame);
+            } else {
+                ReferenceCountUtil.release(frame);
+            }
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext broker) {
+            client.flush();
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext broker, Object event) {
+            // SslHandler leaves the channel open after a close_notify.
+            if (event instanceof SslCloseCompletionEvent) {
+                var unused = broker.close();
+            }
+            broker.fireUserEventTriggered(event);
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext broker) {
+            var unused = client.close();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext broker, Throwable cause) {
+            Level level = cause instanceof ClosedChannelException ? Level.DEBUG : Level.WARNING;
+            BROKER_LOG.log(level, "Closing the connection to the broker " + address, cause);
+            var unused = broker.close();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.wirecord.netty;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+/** One self-signed certificate, which clients and servers both present and trust. */
+final class TestTls {
+
+    static final SSLContext CONTEXT;
+    static final Certificate CERTIFICATE;
+
+    private static final String PASSWORD = "changeit";
+
+    static {
+        try {
+            KeyStore store = selfSignedKeyStore();
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+            keys.init(store, PASSWORD.toCharArray());
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(store);
+            CONTEXT = SSLContext.getInstance("TLS");
+            CONTEXT.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            CERTIFICATE = store.getCertificate("mykey");
+        } catch (IOException | GeneralSecurityException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private TestTls() {}
+
+    static SslHandler handler(boolean isClient) {
+        SSLEngine engine = CONTEXT.createSSLEngine();
+        engine.setUseClientMode(isClient);
+        return new SslHandler(engine);
+    }
+
+    /** Layers TLS over a socket, which stays open when the result is closed. */
+    static SSLSocket client(Socket plain, String protocol) throws IOException {
+        SSLSocket socket =
+                (SSLSocket) CONTEXT.getSocketFactory().createSocket(plain, "localhost", plain.getPort(), false);
+        socket.setEnabledProtocols(new String[] {protocol});
+        return socket;
+    }
+
+    private static KeyStore selfSignedKeyStore() throws IOException, GeneralSecurityException, InterruptedException {
+        Path directory = Files.createTempDirectory("tls");
+        Path file = directory.resolve("alice.p12");
+        try {
+            List<String> command = new ArrayList<>();
+            command.add(
+                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+            command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=alice", "-storepass", PASSWORD));
+            command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-keystore", file.toString()));
+            Process keytool =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String output = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());
+            assertEquals(0, keytool.waitFor(), output);
+            return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
+        } finally {
+            Files.deleteIfExists(file);
+            Files.delete(directory);
+        }
+    }
+}
