@@ -9,6 +9,7 @@ import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.rule.Rules;
+import dev.wirecord.net.sasl.SaslLogin;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>By default it listens on the loopback interface and uses plaintext on both sides; see {@link #builder}. SASL authentication passes through to the brokers.
+ * <p>By default it listens on the loopback interface, uses plaintext on both sides, and passes SASL authentication through to
+ * the brokers; see {@link #builder}.
  */
 public final class KafkaProxy implements ScriptedBroker {
 
@@ -40,12 +42,13 @@ public final class KafkaProxy implements ScriptedBroker {
             List<Endpoint> brokers,
             ListenerConfig listener,
             @Nullable SSLContext clusterTls,
+            @Nullable SaslLogin clusterSasl,
             CodecRegistry registry,
             PipelineConfig pipeline,
             ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(brokers, listener, clusterTls, dispatcher, release);
+        server = new ProxyServer(brokers, listener, clusterTls, clusterSasl, dispatcher, release);
     }
 
     /**

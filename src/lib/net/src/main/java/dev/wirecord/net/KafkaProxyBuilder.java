@@ -2,13 +2,17 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -37,6 +41,9 @@ public final class KafkaProxyBuilder {
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
     private @Nullable SSLContext clusterTls;
+    private @Nullable SaslUsers users;
+    private @Nullable Duration sessionLifetime;
+    private @Nullable SaslLogin clusterSasl;
     private @Nullable CodecRegistry registry;
     private ReleaseCap release = ReleaseCap.DEFAULT;
     private PipelineConfig pipeline = PipelineConfig.DEFAULT;
@@ -79,6 +86,35 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxyBuilder clusterTls(SSLContext context) {
         clusterTls = Objects.requireNonNull(context, "context");
+        return this;
+    }
+
+    /**
+     * Requires clients to authenticate to the proxy with SASL, instead of passing that through to the brokers. See {@link
+     * FilterChain#withSasl(SaslUsers)}. The proxy then has the same limits as with a {@linkplain #filter filter}.
+     */
+    public KafkaProxyBuilder sasl(SaslUsers newUsers) {
+        users = Objects.requireNonNull(newUsers, "users");
+        return this;
+    }
+
+    /**
+     * Sets the lifetime of the clients' {@link #sasl} sessions, like a broker's {@code connections.max.reauth.ms} (KIP-368). By
+     * default they do not expire.
+     *
+     * @throws IllegalArgumentException if the lifetime is shorter than 1 ms
+     */
+    public KafkaProxyBuilder sessionLifetime(Duration lifetime) {
+        sessionLifetime = ServerAuthenticator.requireLifetime(lifetime);
+        return this;
+    }
+
+    /**
+     * Authenticates to the cluster with SASL, so that every client has the rights of this login. See {@link
+     * FilterChain#withUpstreamSasl}. The proxy then has the same limits as with a {@linkplain #filter filter}.
+     */
+    public KafkaProxyBuilder clusterSasl(SaslLogin login) {
+        clusterSasl = Objects.requireNonNull(login, "login");
         return this;
     }
 
@@ -184,12 +220,31 @@ public final class KafkaProxyBuilder {
      * when the first client does.
      *
      * @throws IllegalArgumentException if an upstream address is that of the proxy itself
-     * @throws IllegalStateException if client certificates are required without TLS for clients
+     * @throws IllegalStateException if client certificates are required without TLS for clients, or there is a session
+     *     lifetime without {@link #sasl}
      * @throws UncheckedIOException if the address cannot be bound
      */
     public KafkaProxy start() {
+        if (sessionLifetime != null && users == null) {
+            throw new IllegalStateException("sessionLifetime requires sasl(users)");
+        }
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
         return new KafkaProxy(
-                brokers, listener, clusterTls, registry == null ? CodecRegistry.load() : registry, pipeline, release);
+                brokers,
+                listener,
+                clusterTls,
+                clusterSasl,
+                registry == null ? CodecRegistry.load() : registry,
+                users == null && clusterSasl == null ? pipeline : pipeline.withSasl(this::addSasl),
+                release);
+    }
+
+    private FilterChain addSasl(FilterChain filters) {
+        SaslLogin login = clusterSasl;
+        FilterChain chain = login == null ? filters : filters.withUpstreamSasl(client -> login);
+        if (users == null) {
+            return chain;
+        }
+        return sessionLifetime == null ? chain.withSasl(users) : chain.withSasl(users, sessionLifetime);
     }
 }

@@ -107,10 +107,7 @@ public final class KafkaServerBuilder {
      * @throws IllegalArgumentException if the lifetime is shorter than 1 ms
      */
     public KafkaServerBuilder sessionLifetime(Duration lifetime) {
-        if (lifetime.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("sessionLifetime must be at least 1 ms, but was " + lifetime);
-        }
-        sessionLifetime = lifetime;
+        sessionLifetime = ServerAuthenticator.requireLifetime(lifetime);
         return this;
     }
 

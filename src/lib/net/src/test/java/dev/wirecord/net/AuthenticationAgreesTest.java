@@ -9,6 +9,7 @@ import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.oracle.broker.FreePort;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.time.Duration;
@@ -18,18 +19,28 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Sends the same {@link SaslScript} to a real broker, the server and the mock. Error 33 is UNSUPPORTED_SASL_MECHANISM, 34
+ * Sends the same {@link SaslScript} to a real broker, the server, the mock and a proxy that terminates SASL. Error 33 is UNSUPPORTED_SASL_MECHANISM, 34
  * ILLEGAL_SASL_STATE, 35 UNSUPPORTED_VERSION and 58 SASL_AUTHENTICATION_FAILED.
  */
 @Tag("broker")
 class AuthenticationAgreesTest {
-    private static final Map<String, Duration> LIFETIMES =
-            Map.of("unlimited", Duration.ZERO, "long", Duration.ofHours(1), "short", Duration.ofMillis(100));
+    private static final Map<String, Duration> LIFETIMES = Map.of(
+            "unlimited",
+            Duration.ZERO,
+            "long",
+            Duration.ofHours(1),
+            "short",
+            Duration.ofMillis(100),
+            "renewed",
+            Duration.ofSeconds(3));
     private static final Map<String, String> LISTENERS = new HashMap<>();
+
+    private static final SaslLogin LOGIN = SaslLogin.plain("bob", PASSWORD);
 
     private static KafkaBroker broker;
 
@@ -116,6 +127,14 @@ class AuthenticationAgreesTest {
         assertEquals(expected, SaslScript.run(listener("unlimited"), script), "broker: " + script);
         assertResults(SaslScript.start(KafkaServer.builder().sasl(USERS)), script, expected);
         assertResults(MockBroker.builder().sasl(USERS).start(), script, expected);
+        assertResults(KafkaProxy.builder(broker.bootstrapServers()).sasl(USERS).start(), script, expected);
+        assertResults(
+                KafkaProxy.builder(listener("long"))
+                        .sasl(USERS)
+                        .clusterSasl(LOGIN)
+                        .start(),
+                script,
+                expected);
     }
 
     @ParameterizedTest
@@ -133,6 +152,7 @@ class AuthenticationAgreesTest {
         assertEquals(expected, SaslScript.run(broker.bootstrapServers(), script), "broker: " + script);
         assertResults(SaslScript.start(KafkaServer.builder()), script, expected);
         assertResults(MockBroker.start(), script, expected);
+        assertResults(KafkaProxy.builder(listener("long")).clusterSasl(LOGIN).start(), script, expected);
     }
 
     /** Leaves out the mock, which has no session lifetime. */
@@ -163,6 +183,21 @@ class AuthenticationAgreesTest {
         assertEquals(expected, SaslScript.run(listener(listener), script), "broker: " + script);
         Duration lifetime = Objects.requireNonNull(LIFETIMES.get(listener));
         assertResults(SaslScript.start(KafkaServer.builder().sasl(USERS).sessionLifetime(lifetime)), script, expected);
+        assertResults(
+                KafkaProxy.builder(broker.bootstrapServers())
+                        .sasl(USERS)
+                        .sessionLifetime(lifetime)
+                        .start(),
+                script,
+                expected);
+    }
+
+    @Test
+    void aProxyRenewsItsSessionWithTheBroker() throws Exception {
+        try (KafkaProxy proxy =
+                KafkaProxy.builder(listener("renewed")).clusterSasl(LOGIN).start()) {
+            assertEquals("0 0 0 0", SaslScript.run(proxy.address(), "versions list 3100ms list+list"));
+        }
     }
 
     private static String listener(String name) {

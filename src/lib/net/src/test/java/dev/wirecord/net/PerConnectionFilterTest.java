@@ -21,9 +21,12 @@ import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.rule.RequestContext;
+import dev.wirecord.support.Page;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -108,6 +111,33 @@ class PerConnectionFilterTest {
             List.of(first, first, second, first).forEach(PerConnectionFilterTest::call);
         }
         assertEquals(List.of("request 1", "request 2", "request 1", "request 3"), events);
+    }
+
+    @Test
+    void theManualsFilterCountsConnectionsAndSetsThePrincipal() {
+        AtomicInteger open = new AtomicInteger();
+        // tag::manual[]
+        Filter login = Filter.perConnection(connection -> {
+            open.incrementAndGet();
+            connection.onClose(open::decrementAndGet);
+            return (request, context, next) -> {
+                connection.setPrincipal(userOf(context));
+                return next.send(request);
+            };
+        });
+        // end::manual[]
+        try (FilterConnection connection = connect(FilterChain.of(login))) {
+            call(connection);
+            call(connection);
+            assertEquals(1, open.get());
+            assertEquals(Optional.of("user at client"), connection.principal());
+        }
+        assertEquals(0, open.get());
+        Page.read("filters.md").assertShowsExamplesOf(PerConnectionFilterTest.class);
+    }
+
+    private static String userOf(RequestContext context) {
+        return "user at " + context.remoteAddress().getHostString();
     }
 
     @Test

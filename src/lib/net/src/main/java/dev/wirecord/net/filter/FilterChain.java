@@ -3,18 +3,24 @@ package dev.wirecord.net.filter;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.rule.RequestContext;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Filters in the order in which they see a request; they see its response in reverse order. Immutable and thread-safe.
  *
  * <p>A chain fails closed. It advertises only the APIs and versions of its registry, and closes the connection at any other
- * request, at a raw SASL token and at a malformed header. After an exception or a timeout the client gets an error, and the
+ * request, at a raw SASL token for the broker, and at a malformed header. After an exception or a timeout the client gets an error, and the
  * request is not forwarded any further.
  *
  * <p>The builders of proxy, server and mock create a chain themselves. Other transports and unit tests call {@link #connect}:
@@ -30,15 +36,44 @@ public final class FilterChain {
     /** The default of clients' request.timeout.ms. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
+    /**
+     * The authentication on both sides of the filters.
+     *
+     * @param users null if clients do not authenticate to the chain
+     * @param upstream null if the chain does not authenticate to brokers
+     */
+    private record Sasl(
+            @Nullable SaslUsers users,
+            Duration sessionLifetime,
+            @Nullable Function<? super RequestContext, ? extends SaslLogin> upstream) {
+
+        static final Sasl PASS_THROUGH = new Sasl(null, Duration.ZERO, null);
+
+        List<Filter> around(List<Filter> filters) {
+            if (users == null && upstream == null) {
+                return filters;
+            }
+            List<Filter> all = new ArrayList<>(filters);
+            // Also without users, because the broker would take a client's SaslHandshake for re-authentication.
+            all.add(0, new SaslTermination(new ServerAuthenticator(users, sessionLifetime)));
+            if (upstream != null) {
+                all.add(new UpstreamSasl(upstream));
+            }
+            return all;
+        }
+    }
+
     private final List<Filter> filters;
     private final Duration timeout;
+    private final Sasl sasl;
 
     /** Loaded late, because loading fails if the class path has two records for an API, which a registry can resolve. */
     private volatile @Nullable Codecs codecs;
 
-    private FilterChain(List<Filter> filters, Duration timeout, @Nullable Codecs codecs) {
+    private FilterChain(List<Filter> filters, Duration timeout, Sasl sasl, @Nullable Codecs codecs) {
         this.filters = filters;
         this.timeout = timeout;
+        this.sasl = sasl;
         this.codecs = codecs;
     }
 
@@ -49,7 +84,7 @@ public final class FilterChain {
 
     /** Creates a chain as {@link #of(Filter...)} does. */
     public static FilterChain of(List<? extends Filter> filters) {
-        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, null);
+        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, null);
     }
 
     /**
@@ -58,7 +93,8 @@ public final class FilterChain {
      * @throws UnknownApiException if a typed filter is for a record that the registry lacks
      */
     public FilterChain withRegistry(CodecRegistry registry) {
-        return new FilterChain(filters, timeout, check(Catalog.complete(Objects.requireNonNull(registry, "registry"))));
+        return new FilterChain(
+                filters, timeout, sasl, check(Catalog.complete(Objects.requireNonNull(registry, "registry"))));
     }
 
     /**
@@ -71,7 +107,48 @@ public final class FilterChain {
         if (newTimeout.isZero() || newTimeout.isNegative()) {
             throw new IllegalArgumentException("timeout must be positive, but was " + newTimeout);
         }
-        return new FilterChain(filters, newTimeout, codecs);
+        return new FilterChain(filters, newTimeout, sasl, codecs);
+    }
+
+    /**
+     * Returns this chain with SASL termination: clients must authenticate to it, as to a broker. Until then the filters get
+     * nothing but ApiVersions, and afterwards the user is their {@code context.principal()}. SASL requests reach neither the
+     * filters nor the broker. Sessions do not expire.
+     */
+    public FilterChain withSasl(SaslUsers users) {
+        return with(new Sasl(Objects.requireNonNull(users, "users"), Duration.ZERO, sasl.upstream()));
+    }
+
+    /**
+     * Returns this chain with {@linkplain #withSasl(SaslUsers) SASL termination} whose sessions expire, as with a broker's
+     * {@code connections.max.reauth.ms} (KIP-368). That ends the access of a user whose credentials have been revoked.
+     *
+     * @throws IllegalArgumentException if the lifetime is shorter than 1 ms
+     */
+    public FilterChain withSasl(SaslUsers users, Duration sessionLifetime) {
+        return with(new Sasl(
+                Objects.requireNonNull(users, "users"),
+                ServerAuthenticator.requireLifetime(sessionLifetime),
+                sasl.upstream()));
+    }
+
+    /**
+     * Returns this chain with SASL authentication to the broker, which needs Kafka 2.2 or later. Each connection authenticates
+     * before its first request after ApiVersions, and again before its session expires. If that fails, a warning is logged and
+     * the client's connection closes.
+     *
+     * <p>Every client then has the rights of that login, so authenticate clients too: with {@link #withSasl(SaslUsers)}, mutual
+     * TLS or a filter. Their SASL requests are no longer passed through.
+     *
+     * @param logins returns the login for a client, such as one for its principal. It is called for each authentication, and
+     *     may block
+     */
+    public FilterChain withUpstreamSasl(Function<? super RequestContext, ? extends SaslLogin> logins) {
+        return with(new Sasl(sasl.users(), sasl.sessionLifetime(), Objects.requireNonNull(logins, "logins")));
+    }
+
+    private FilterChain with(Sasl newSasl) {
+        return new FilterChain(filters, timeout, newSasl, codecs);
     }
 
     /**
@@ -86,7 +163,7 @@ public final class FilterChain {
             codecs = known;
         }
         return new FilterConnection(
-                filters,
+                sasl.around(filters),
                 known,
                 new Watchdog(TimeUnit.NANOSECONDS.convert(timeout)),
                 Objects.requireNonNull(remoteAddress, "remoteAddress"));

@@ -27,6 +27,7 @@ public final class FilterConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(FilterConnection.class.getName());
 
     private final List<Filter> filters;
+    private final @Nullable SaslTermination sasl;
     private final Codecs codecs;
     private final Watchdog watchdog;
     private final InetSocketAddress remoteAddress;
@@ -39,12 +40,14 @@ public final class FilterConnection implements AutoCloseable {
 
     private volatile OptionalInt brokerId = OptionalInt.empty();
     private volatile @Nullable X509Certificate certificate;
+    private volatile String brokerHost = "";
     private volatile boolean isClosing;
 
     private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
 
     FilterConnection(List<Filter> filters, Codecs codecs, Watchdog watchdog, InetSocketAddress remoteAddress) {
         this.filters = filters;
+        this.sasl = !filters.isEmpty() && filters.get(0) instanceof SaslTermination first ? first : null;
         this.codecs = codecs;
         this.watchdog = watchdog;
         this.remoteAddress = remoteAddress;
@@ -54,6 +57,19 @@ public final class FilterConnection implements AutoCloseable {
     /** Sets the node id of the broker that this connection leads to. */
     public void setBrokerId(int id) {
         brokerId = OptionalInt.of(id);
+    }
+
+    /** Sets the host name of that broker, which {@linkplain FilterChain#withUpstreamSasl upstream SASL} needs for Kerberos. */
+    public void setBrokerHost(String host) {
+        brokerHost = Objects.requireNonNull(host, "host");
+    }
+
+    /**
+     * Returns whether the client has yet to {@linkplain FilterChain#withSasl authenticate}, or is re-authenticating. Until then a
+     * transport should accept only small frames; a broker's limit is 512 KiB.
+     */
+    public boolean awaitsAuthentication() {
+        return sasl != null && sasl.awaitsAuthentication();
     }
 
     /** Sets the client's TLS certificate, which the transport has verified. */
@@ -105,8 +121,12 @@ public final class FilterConnection implements AutoCloseable {
     }
 
     private void admit(FrameParts frame, FilterCall call) {
+        if (sasl != null && sasl.awaitsRawToken()) {
+            call.start(SaslTermination.rawToken(frame.whole()));
+            return;
+        }
         Exchange exchange = Request.exchange(frame.whole());
-        if (VersionLimits.isTooNew(exchange.id(), codecs.registry())) {
+        if (VersionLimits.isTooNew(exchange.id(), codecs.registry()) && (sasl == null || sasl.admitsApiVersions())) {
             RequestHeader header =
                     new RequestHeader(ApiKeys.API_VERSIONS, 0, exchange.id().correlationId(), null);
             Request request = new Request(Codecs.CATALOG, header, frame, true);
@@ -163,6 +183,10 @@ public final class FilterConnection implements AutoCloseable {
 
     InetSocketAddress remoteAddress() {
         return remoteAddress;
+    }
+
+    String brokerHost() {
+        return brokerHost;
     }
 
     OptionalInt brokerId() {

@@ -46,6 +46,10 @@ final class StepContext implements FilterContext {
         return connection.client();
     }
 
+    String brokerHost() {
+        return connection.brokerHost();
+    }
+
     @Override
     public int apiVersion() {
         return header.requestApiVersion();
@@ -102,7 +106,7 @@ final class StepContext implements FilterContext {
     }
 
     /** Sends a record of the given codecs. Later filters get it with the chain's, which differ for a fork of Kafka. */
-    private <R> CompletionStage<R> send(Codecs codecs, Object body, int version) {
+    <R> CompletionStage<R> send(Codecs codecs, Object body, int version) {
         MessageCodec<?> codec = codecs.registry().codec(body.getClass());
         RequestHeader own =
                 new RequestHeader(codec.apiKey(), version, connection.nextCorrelationId(), header.clientId());

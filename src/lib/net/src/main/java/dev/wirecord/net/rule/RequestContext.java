@@ -28,8 +28,8 @@ public interface RequestContext {
     OptionalInt brokerId();
 
     /**
-     * Returns the user name that SASL has authenticated, without a prefix such as {@code User:}. It is empty before
-     * authentication, without SASL, and on a proxy, which passes SASL through.
+     * Returns the user name that SASL has authenticated, without a prefix such as {@code User:}, or that a filter has set. It is
+     * empty before authentication, without SASL, and on a proxy that passes SASL through.
      */
     Optional<String> principal();
 

@@ -16,8 +16,9 @@ import javax.security.sasl.SaslServer;
 /**
  * The credentials and SASL mechanisms that a server accepts. Thread-safe.
  *
- * <p>A credential callback runs once per authentication or re-authentication, on the thread that reads the client's connection.
- * It may block, which delays only that connection, and must be thread-safe. The user name that it gets is untrusted input. If it
+ * <p>A credential callback runs once per authentication or re-authentication, and must be thread-safe. It may block: on a
+ * server that delays only its own connection, and gateways run up to 64 steps of authentication at a time in a shared pool.
+ * The user name that it gets is untrusted input. If it
  * throws, or returns null or an invalid credential, that is logged and the client gets the response for a wrong password.
  */
 public final class SaslUsers {

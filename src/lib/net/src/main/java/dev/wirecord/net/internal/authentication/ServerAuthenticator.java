@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The SASL state machine of one connection, with re-authentication (KIP-368). It accepts and rejects what a broker does. It takes
- * one request at a time; only {@link #isPending} may be called concurrently.
+ * one request at a time; only {@link #isPending} and {@link #awaitsRawToken} may be called concurrently.
  */
 public final class ServerAuthenticator {
     /** The APIs that every listener responds to, with or without SASL. */
@@ -85,6 +85,18 @@ public final class ServerAuthenticator {
         this.state = users == null ? State.COMPLETE : State.API_VERSIONS_OR_HANDSHAKE;
     }
 
+    /**
+     * Checks a session lifetime that a user has given.
+     *
+     * @throws IllegalArgumentException if it is shorter than 1 ms
+     */
+    public static Duration requireLifetime(Duration lifetime) {
+        if (lifetime.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("sessionLifetime must be at least 1 ms, but was " + lifetime);
+        }
+        return lifetime;
+    }
+
     /** Returns the keys of the APIs that are advertised without a rule. */
     public Set<Integer> apis() {
         return users == null ? Set.of(ApiKeys.API_VERSIONS) : CONNECTION_APIS;
@@ -93,6 +105,15 @@ public final class ServerAuthenticator {
     /** Returns whether authentication or re-authentication has yet to succeed. */
     public boolean isPending() {
         return state != State.COMPLETE;
+    }
+
+    /** Returns whether {@link #admit} would accept an ApiVersions request. */
+    public boolean admitsApiVersions() {
+        return state == State.API_VERSIONS_OR_HANDSHAKE || (state == State.COMPLETE && !lifetime.isExpired());
+    }
+
+    public boolean awaitsRawToken() {
+        return state == State.RAW_TOKEN;
     }
 
     /** Returns whether a request is a step of authentication or re-authentication. */

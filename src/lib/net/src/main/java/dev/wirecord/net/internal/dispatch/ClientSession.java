@@ -69,6 +69,11 @@ public final class ClientSession {
         return open == null ? Optional.ofNullable(principal) : open.principal();
     }
 
+    /** Returns the filters' state for this connection, if there are filters. */
+    public Optional<FilterConnection> filters() {
+        return Optional.ofNullable(filters);
+    }
+
     /** Creates the filters' state for this connection, which is closed with it. */
     synchronized FilterConnection connect(FilterChain chain) {
         FilterConnection connection = chain.connect(remoteAddress);

@@ -39,13 +39,8 @@ public final class Dispatcher {
         this.threads = threads;
         this.responses = new ResponseFactory(registry);
         this.log = new ExchangeLog(config.keepsHistory());
-        this.filters = config.filters().isEmpty() ? Optional.empty() : Optional.of(chain(config, registry));
+        this.filters = config.chain(registry);
         this.metrics = new MetricsReporter(config.metrics());
-    }
-
-    private static FilterChain chain(PipelineConfig config, CodecRegistry registry) {
-        FilterChain chain = FilterChain.of(config.filters()).withRegistry(registry);
-        return config.filterTimeout() == null ? chain : chain.withTimeout(config.filterTimeout());
     }
 
     public Optional<FilterChain> filters() {

@@ -1,11 +1,15 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,34 +17,54 @@ import org.jspecify.annotations.Nullable;
  * The builder options that server, proxy and mock have in common for their pipelines.
  *
  * @param filterTimeout null for the chain's default
+ * @param sasl adds a proxy's authentication to the chain; null if it has none
  */
 public record PipelineConfig(
         List<Filter> filters,
         @Nullable Duration filterTimeout,
         List<Consumer<? super RequestMetrics>> metrics,
-        boolean keepsHistory) {
+        boolean keepsHistory,
+        @Nullable UnaryOperator<FilterChain> sasl) {
 
-    public static final PipelineConfig DEFAULT = new PipelineConfig(List.of(), null, List.of(), true);
+    public static final PipelineConfig DEFAULT = new PipelineConfig(List.of(), null, List.of(), true, null);
 
     public PipelineConfig withFilter(Filter filter) {
         return new PipelineConfig(
-                append(filters, Objects.requireNonNull(filter, "filter")), filterTimeout, metrics, keepsHistory);
+                append(filters, Objects.requireNonNull(filter, "filter")), filterTimeout, metrics, keepsHistory, sasl);
     }
 
     public PipelineConfig withFilterTimeout(Duration timeout) {
         if (timeout.isZero() || timeout.isNegative()) {
             throw new IllegalArgumentException("filterTimeout must be positive, but was " + timeout);
         }
-        return new PipelineConfig(filters, timeout, metrics, keepsHistory);
+        return new PipelineConfig(filters, timeout, metrics, keepsHistory, sasl);
     }
 
     public PipelineConfig withMetrics(Consumer<? super RequestMetrics> listener) {
         return new PipelineConfig(
-                filters, filterTimeout, append(metrics, Objects.requireNonNull(listener, "listener")), keepsHistory);
+                filters,
+                filterTimeout,
+                append(metrics, Objects.requireNonNull(listener, "listener")),
+                keepsHistory,
+                sasl);
     }
 
     public PipelineConfig withHistory(boolean keeps) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keeps);
+        return new PipelineConfig(filters, filterTimeout, metrics, keeps, sasl);
+    }
+
+    public PipelineConfig withSasl(UnaryOperator<FilterChain> authentication) {
+        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, authentication);
+    }
+
+    /** Creates the filter chain, or returns empty if requests need none. */
+    Optional<FilterChain> chain(CodecRegistry registry) {
+        if (filters.isEmpty() && sasl == null) {
+            return Optional.empty();
+        }
+        FilterChain chain = FilterChain.of(filters).withRegistry(registry);
+        chain = filterTimeout == null ? chain : chain.withTimeout(filterTimeout);
+        return Optional.of(sasl == null ? chain : sasl.apply(chain));
     }
 
     private static <T> List<T> append(List<T> list, T last) {

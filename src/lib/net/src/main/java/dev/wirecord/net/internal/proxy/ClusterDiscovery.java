@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.error.KafkaCodecException;
@@ -9,9 +10,11 @@ import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.authentication.ClientAuthenticator;
+import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -31,10 +34,12 @@ final class ClusterDiscovery {
     private static final String CLIENT_ID = "wirecord-proxy";
 
     private final ProxiedCluster cluster;
+    private final @Nullable SaslLogin login;
     private @Nullable UpstreamConnection running;
 
-    ClusterDiscovery(ProxiedCluster cluster) {
+    ClusterDiscovery(ProxiedCluster cluster, @Nullable SaslLogin login) {
         this.cluster = cluster;
+        this.login = login;
     }
 
     synchronized void start(UpstreamConnection broker, Executor threads) {
@@ -47,7 +52,7 @@ final class ClusterDiscovery {
             broker.connect();
             cluster.addAll(fetchBrokers(broker));
         } catch (IOException | KafkaCodecException | RejectedExecutionException e) {
-            // Expected with SASL. The first client's Metadata response opens the ports instead.
+            // Expected if only clients have credentials. The first client's Metadata response opens the ports instead.
             LOG.log(Level.DEBUG, "Cannot fetch Metadata at start", e);
         } catch (UncheckedIOException e) {
             LOG.log(Level.WARNING, e.getMessage());
@@ -56,25 +61,42 @@ final class ClusterDiscovery {
         }
     }
 
-    private static List<BrokerAddress> fetchBrokers(UpstreamConnection broker) throws IOException {
+    private List<BrokerAddress> fetchBrokers(UpstreamConnection broker) throws IOException {
         ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
         Optional<ByteBuffer> probed = broker.probe(apiVersions);
         ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions, TIMEOUT);
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 Catalog.FRAMES.decodeResponse(frame, ApiKeys.API_VERSIONS, 0).body();
 
+        if (login != null) {
+            authenticate(broker, login);
+        }
         MetadataRequest request = new MetadataRequestBuilder().topics(List.of()).build();
         int version = Catalog.REGISTRY
                 .negotiate(offer.apiKeys().stream()
                         .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
                         .toList())
                 .bestFor(request);
-        frame = broker.call(encode(ApiKeys.METADATA, version, request), TIMEOUT);
-        MetadataResponse metadata = (MetadataResponse)
-                Catalog.FRAMES.decodeResponse(frame, ApiKeys.METADATA, version).body();
-        return metadata.brokers().stream()
+        return call(broker, request, version).brokers().stream()
                 .map(each -> new BrokerAddress(each.nodeId(), each.host(), each.port()))
                 .toList();
+    }
+
+    private static void authenticate(UpstreamConnection broker, SaslLogin login) throws IOException {
+        try (ClientAuthenticator client = new ClientAuthenticator(login, broker.host(), broker.toString())) {
+            Optional<SaslAuthenticateRequest> request =
+                    client.next(call(broker, client.handshake(), ClientAuthenticator.HANDSHAKE_VERSION));
+            while (request.isPresent()) {
+                request = client.next(call(broker, request.get(), 0));
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the catalog pairs requests with their responses
+    private static <R> R call(UpstreamConnection broker, KafkaRequest<R> request, int version) throws IOException {
+        int apiKey = Catalog.REGISTRY.codec(request.getClass()).apiKey();
+        ByteBuffer frame = broker.call(encode(apiKey, version, request), TIMEOUT);
+        return (R) Catalog.FRAMES.decodeResponse(frame, apiKey, version).body();
     }
 
     private static ByteBuffer encode(int apiKey, int version, Object request) {

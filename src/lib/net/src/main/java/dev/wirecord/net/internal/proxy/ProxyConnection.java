@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.proxy;
 
+import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
@@ -12,8 +13,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /** The pipeline of one connection to a proxy: faults injected into its port, version check, filters, rules, the upstream broker. */
-final class ProxyConnection {
+final class ProxyConnection implements Handler {
     private final ClientSocket client;
+    private final UpstreamConnection broker;
     private final ProxyPort port;
     private final ProxyVersions versions;
     private final Upstream upstream;
@@ -27,6 +29,7 @@ final class ProxyConnection {
             ResponseRewriter rewriter,
             ProxyVersions versions) {
         this.client = client;
+        this.broker = broker;
         this.port = port;
         this.versions = versions;
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter);
@@ -38,13 +41,24 @@ final class ProxyConnection {
     void serve() throws IOException {
         upstream.open();
         try {
-            client.serve(this::handle, upstream::endOutput);
+            client.serve(this, upstream::endOutput);
         } finally {
             upstream.flush();
         }
     }
 
-    private CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
+    @Override
+    public boolean awaitsAuthentication() {
+        return client.session()
+                .filters()
+                .filter(FilterConnection::awaitsAuthentication)
+                .isPresent();
+    }
+
+    @Override
+    public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
+        // For each request, because the first one can fail over to another broker.
+        request.session().filters().ifPresent(connection -> connection.setBrokerHost(broker.host()));
         request.session().pause(port.delay());
         request.session().setBusy(false);
         port.awaitNotSilent();

@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.ListenerConfig;
 import dev.wirecord.net.internal.transport.Transport;
+import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -45,13 +46,14 @@ public final class ProxyServer {
             List<Endpoint> brokers,
             ListenerConfig listener,
             @Nullable SSLContext clusterTls,
+            @Nullable SaslLogin clusterSasl,
             Dispatcher dispatcher,
             ReleaseCap release) {
         this.dispatcher = dispatcher;
         this.limits = listener.limits();
         this.clusterTls = clusterTls;
         cluster = new ProxiedCluster(listener, this::serve, dispatcher.threads());
-        discovery = new ClusterDiscovery(cluster);
+        discovery = new ClusterDiscovery(cluster, clusterSasl);
         versions = new ProxyVersions(dispatcher, release);
         rewriter = new ResponseRewriter(dispatcher, cluster, discovery, versions);
         for (Endpoint broker : brokers) {

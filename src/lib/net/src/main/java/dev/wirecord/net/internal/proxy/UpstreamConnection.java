@@ -133,6 +133,10 @@ final class UpstreamConnection implements AutoCloseable {
         return connected == null ? "" : connected.name();
     }
 
+    String host() {
+        return connected().address().host();
+    }
+
     boolean usesTls() {
         return tls != null;
     }
