@@ -18,6 +18,8 @@ module dev.wirecord.runtime {
             dev.wirecord.json,
             dev.wirecord.testing,
             wirecord.processor;
+    exports dev.wirecord.plan to
+            dev.wirecord.net;
     exports dev.wirecord.record;
     exports dev.wirecord.schema;
     exports dev.wirecord.schemafile to

@@ -70,7 +70,7 @@ class ArchitectureTest {
             Map.entry("plan", Set.of("codec", "error", "frame", "io", "schema")),
             Map.entry("pool", Set.of("io")),
             Map.entry("record", Set.of("compression", "error", "io")),
-            Map.entry("rejection", Set.of("explain", "logical", "schema")),
+            Map.entry("rejection", Set.of("explain", "io", "logical", "plan", "schema")),
             Map.entry("schema", Set.of("error", "logical", "type")),
             Map.entry("schemafile", Set.of("schema")),
             Map.entry("type", Set.of("error", "io")),

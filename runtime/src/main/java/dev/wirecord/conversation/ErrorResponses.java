@@ -10,14 +10,18 @@ import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.frame.FrameBytes;
+import dev.wirecord.io.ByteWriter;
+import dev.wirecord.plan.FrameCursor;
+import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.rejection.ErrorMarker;
 import dev.wirecord.rejection.ErrorPlaces;
+import dev.wirecord.rejection.ErrorTemplate;
+import dev.wirecord.rejection.ErrorWriter;
 import dev.wirecord.rejection.NamedParts;
-import dev.wirecord.rejection.RequiredValues;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -78,35 +82,73 @@ public final class ErrorResponses {
         MessageCodec<?> codec = codec(request, MessageType.REQUEST);
         MessageCodec<?> response = registry.response(codec.apiKey(), version).codec();
         ErrorPlaces places = ErrorPlacement.of(response.schema(), version, error);
-        FieldValues asked = requestValues(request, version, places);
-        if (codec.apiKey() == ApiKeys.PRODUCE && Objects.equals(asked.get("Acks"), (short) 0)) {
-            return Optional.empty();
-        }
-        FieldValues named =
-                new NamedParts(codec.schema(), places).answer(response.schema().body(), asked);
-        return new ErrorMarker(places, error.code())
-                .mark(response.schema().body(), named)
-                .map(values -> newResponse(response, version, values));
+        MessagePlan plan = MessagePlan.of(codec, version);
+        FrameCursor in = new FrameCursor(ByteBuffer.wrap(requestBytes(request, version, places)));
+        ByteWriter out = new ByteWriter();
+        boolean hasError = (in.remaining() == 0 || !isAcksZero(plan, in))
+                && ErrorWriter.unlimited(in).write(template(plan, places), 0, error.code(), out);
+        return hasError ? Optional.of(newResponse(response, version, out.toByteArray())) : Optional.empty();
     }
 
-    private FieldValues requestValues(Object request, int version, ErrorPlaces places) {
+    /**
+     * Creates the error response to a request frame without decoding it, so that the memory that it takes is proportional to
+     * the two frames. Both have their size prefix. The request's position does not change.
+     *
+     * @return empty as for {@link #create(KafkaRequest, int, KafkaError)}, and if the response would be about 8 MiB larger
+     *     than the request, which takes more than 200,000 partitions
+     * @throws UnknownApiException if the registry lacks the request or its response
+     * @throws UnsupportedVersionException if the API does not have the request's version
+     * @throws MalformedMessageException if the request is malformed, or has bytes that another parser could read differently
+     */
+    public Optional<ByteBuffer> createFrame(ByteBuffer request, KafkaError error) {
+        RequestId id = RequestId.peek(request);
+        MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
+        MessageSchema response = registry.response(id.apiKey()).schema();
+        ErrorTemplate template = template(plan, ErrorPlacement.of(response, id.apiVersion(), error));
+        ByteWriter out = new ByteWriter();
+        out.writeRaw(FrameBytes.of(response, id.apiVersion(), id.correlationId(), null, new byte[0]));
         try {
-            return values(request, version);
+            FrameCursor in = plan.openFrame(request);
+            plan.body().skip(in.at(in.position()));
+            if (isAcksZero(plan, in) || !ErrorWriter.limited(in).write(template, in.position(), error.code(), out)) {
+                return Optional.empty();
+            }
+        } catch (MalformedMessageException e) {
+            throw e.in(plan.schema().name(), plan.version());
+        } catch (ErrorWriter.TooLargeException e) {
+            return Optional.empty();
+        }
+        out.patchInt32(0, out.position() - Integer.BYTES);
+        return Optional.of(ByteBuffer.wrap(out.toByteArray()));
+    }
+
+    private ErrorTemplate template(MessagePlan request, ErrorPlaces places) {
+        MessagePlan response = MessagePlan.of(registry.response(request.schema().apiKey()), request.version());
+        return new NamedParts(request, response, places).body();
+    }
+
+    private static boolean isAcksZero(MessagePlan request, FrameCursor body) {
+        FrameCursor acks = request.schema().apiKey() == ApiKeys.PRODUCE
+                ? request.body().find(body, body.position(), request.body().field("Acks"))
+                : null;
+        return acks != null && acks.readInt16() == 0;
+    }
+
+    private <T> byte[] requestBytes(T request, int version, ErrorPlaces places) {
+        try {
+            return codec(request).at(version).encode(request);
         } catch (InvalidValueException e) {
             if (places.inElements()) {
                 throw e;
             }
             // A request with an unknown enum constant cannot be encoded again, but a server must be able to reject it.
-            return new FieldValues(Map.of(), Collections.emptySortedMap());
+            return new byte[0];
         }
     }
 
-    private static <T> T newResponse(MessageCodec<T> codec, int version, FieldValues values) {
+    private static <T> T newResponse(MessageCodec<T> codec, int version, byte[] body) {
         try {
-            return record(
-                    codec,
-                    version,
-                    new RequiredValues(version).complete(codec.schema().body(), values));
+            return codec.at(version).decode(body);
         } catch (MalformedMessageException e) {
             // The caller supplied no bytes, so a byte offset would not help.
             InvalidValueException rejected = new InvalidValueException(

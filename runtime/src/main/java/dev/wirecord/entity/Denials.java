@@ -3,9 +3,10 @@ package dev.wirecord.entity;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.schema.EntityType;
-import java.util.NavigableMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +17,33 @@ final class Denials implements EntityHandler {
     private final FrameCursor in;
     private final Function<Entity, KafkaError> policy;
 
-    /** By the position after the entity's field. */
-    private final NavigableMap<Integer, KafkaError> errors = new TreeMap<>();
+    /** The position after each denied entity's field, in ascending order. */
+    private int[] positions = new int[8];
+
+    private final List<KafkaError> errors = new ArrayList<>();
 
     Denials(FrameCursor in, Function<Entity, KafkaError> policy) {
         this.in = in;
         this.policy = policy;
     }
 
-    /** Returns a live view of the denials in a range of bytes. */
-    NavigableMap<Integer, KafkaError> between(int start, int end) {
-        return errors.subMap(start, false, end, true);
+    /** Returns the error of the first denial in a range of bytes, or null if there is none. */
+    @Nullable KafkaError first(int start, int end) {
+        int index = indexAfter(start);
+        return index < errors.size() && positions[index] <= end ? errors.get(index) : null;
+    }
+
+    /** Forgets the denials in a range of bytes. */
+    void allow(int start, int end) {
+        int from = indexAfter(start);
+        int to = indexAfter(end);
+        System.arraycopy(positions, to, positions, from, errors.size() - to);
+        errors.subList(from, to).clear();
+    }
+
+    private int indexAfter(int position) {
+        int index = Arrays.binarySearch(positions, 0, errors.size(), position + 1);
+        return index < 0 ? ~index : index;
     }
 
     @Override
@@ -49,8 +66,13 @@ final class Denials implements EntityHandler {
 
     private void check(Entity entity) {
         KafkaError error = Objects.requireNonNull(policy.apply(entity), "the policy returned null instead of NONE");
-        if (error != KafkaError.NONE) {
-            errors.putIfAbsent(in.position(), error);
+        int count = errors.size();
+        if (error != KafkaError.NONE && (count == 0 || positions[count - 1] != in.position())) {
+            if (count == positions.length) {
+                positions = Arrays.copyOf(positions, 2 * count);
+            }
+            positions[count] = in.position();
+            errors.add(error);
         }
     }
 }

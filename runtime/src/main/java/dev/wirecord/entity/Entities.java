@@ -6,6 +6,7 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.ReadLimits;
 import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,16 +28,38 @@ import java.util.Objects;
 public final class Entities {
 
     private final CodecRegistry registry;
+    private final int maxListed;
+    private final int maxRenamed;
 
     /** Creates an instance for the messages of a registry. This is cheap, because compiled plans are shared. */
     public Entities(CodecRegistry registry) {
-        this.registry = Objects.requireNonNull(registry, "registry");
+        this(Objects.requireNonNull(registry, "registry"), ReadLimits.DEFAULT.maxArrayElements(), Integer.MAX_VALUE);
+    }
+
+    private Entities(CodecRegistry registry, int maxListed, int maxRenamed) {
+        this.registry = registry;
+        this.maxListed = maxListed;
+        this.maxRenamed = maxRenamed;
+    }
+
+    /**
+     * Returns an instance that throws an {@link UnsupportedEntityException} for a message with more entities. An entity can
+     * take one byte in a frame and about a hundred in memory. By default, {@code list} accepts 1,000,000 and {@code rename}
+     * any number.
+     *
+     * @throws IllegalArgumentException if the limit is not positive
+     */
+    public Entities withMaxEntities(int limit) {
+        if (limit <= 0) {
+            throw new IllegalArgumentException("limit must be positive, but was " + limit);
+        }
+        return new Entities(registry, limit, limit);
     }
 
     /** Returns the entities of a request in wire order, once per occurrence. */
     public List<Entity> list(ByteBuffer request) {
         EntityCollector collector = new EntityCollector();
-        walk(requestPlan(request), request, RequestContext.NONE, collector);
+        walk(requestPlan(request), request, RequestContext.NONE, new LimitedHandler(collector, maxListed));
         return collector.entities();
     }
 
@@ -50,7 +73,7 @@ public final class Entities {
         MessagePlan plan = responsePlan(id);
         EntityCollector collector = new EntityCollector();
         if (canHaveEntities(id)) {
-            walk(plan, response, RequestContext.read(registry, id, request), collector);
+            walk(plan, response, RequestContext.read(registry, id, request), new LimitedHandler(collector, maxListed));
         }
         return collector.entities();
     }
@@ -64,7 +87,7 @@ public final class Entities {
      * @throws InvalidValueException if a new name is longer than 32767 bytes
      */
     public ByteBuffer[] rename(ByteBuffer request, EntityMapper mapper) {
-        EntityHandler renamer = new EntityRenamer(mapper, true);
+        EntityHandler renamer = new LimitedHandler(new EntityRenamer(mapper, true), maxRenamed);
         return walk(requestPlan(request), request, RequestContext.NONE, renamer).result();
     }
 
@@ -74,7 +97,7 @@ public final class Entities {
      * @param request gives the API key and version; its body is read only for FindCoordinator and JoinGroup
      */
     public ByteBuffer[] rename(ByteBuffer request, ByteBuffer response, EntityMapper mapper) {
-        EntityHandler renamer = new EntityRenamer(mapper, false);
+        EntityHandler renamer = new LimitedHandler(new EntityRenamer(mapper, false), maxRenamed);
         RequestId id = RequestId.peek(request);
         MessagePlan plan = responsePlan(id);
         return canHaveEntities(id)

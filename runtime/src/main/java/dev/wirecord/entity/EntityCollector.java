@@ -1,6 +1,5 @@
 package dev.wirecord.entity;
 
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.schema.EntityType;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** Collects entities and leaves them unchanged. */
 final class EntityCollector implements EntityHandler {
 
-    private static final int LIMIT = ReadLimits.DEFAULT.maxArrayElements();
-
     private final List<Entity> entities = new ArrayList<>();
 
     List<Entity> entities() {
@@ -21,26 +18,19 @@ final class EntityCollector implements EntityHandler {
 
     @Override
     public String onName(EntityType type, String name, @Nullable UUID topicId) {
-        add(new Entity(type, name, topicId, null));
+        entities.add(new Entity(type, name, topicId, null));
         return name;
     }
 
     @Override
     public boolean onTopicId(UUID topicId) {
-        add(new Entity(EntityType.TOPIC_NAME, null, topicId, null));
+        entities.add(new Entity(EntityType.TOPIC_NAME, null, topicId, null));
         return true;
     }
 
     @Override
     public String onPattern(Entity pattern) {
-        add(pattern);
+        entities.add(pattern);
         return pattern.name().orElse("");
-    }
-
-    private void add(Entity entity) {
-        if (entities.size() == LIMIT) {
-            throw new UnsupportedEntityException("a message must have at most " + LIMIT + " entities");
-        }
-        entities.add(entity);
     }
 }

@@ -5,24 +5,12 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
-import dev.wirecord.entity.SplitStruct.SplitArray;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explain.ValueReader;
-import dev.wirecord.explain.ValueWriter;
-import dev.wirecord.frame.FrameBytes;
-import dev.wirecord.frame.Frames;
-import dev.wirecord.frame.ResponseHeader;
-import dev.wirecord.io.ReadLimits;
-import dev.wirecord.io.ReadProfile;
-import dev.wirecord.plan.ArrayBounds;
+import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
-import dev.wirecord.rejection.RequiredValues;
-import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.rejection.ErrorWriter;
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +45,7 @@ public final class PartialRejection {
     /** Only brokers send the later versions of AddPartitionsToTxn. */
     private static final int LAST_PRODUCER_VERSION = 3;
 
-    private record Forwarding(ByteBuffer request, SplitStruct split, MessagePlan response) {}
+    private record Forwarding(ByteBuffer request, ResponseMerger merger) {}
 
     private final @Nullable Forwarding forwarding;
     private final @Nullable ByteBuffer localResponse;
@@ -84,71 +72,67 @@ public final class PartialRejection {
         Denials denials = new Denials(in, policy);
         new EntityWalk(plan, in, RequestContext.NONE, denials).run();
         int end = in.position();
-        String releasing = RELEASED_PARTITIONS.get(id.apiKey());
-        ArrayBounds released = releasing == null ? null : ArrayBounds.find(in, start, plan.body(), releasing);
-        if (released != null) {
-            denials.between(released.start(0), released.start(released.count())).clear();
+        FieldPlan releasing = plan.body().field(RELEASED_PARTITIONS.getOrDefault(id.apiKey(), ""));
+        FrameCursor released = plan.body().find(in, start, releasing);
+        if (releasing != null && released != null) {
+            int from = released.position();
+            releasing.skip(released);
+            denials.allow(from, released.position());
         }
-        return denials.between(start, end).isEmpty()
-                ? Optional.empty()
-                : Optional.of(split(registry, frame, start, end, new RequestSplitter(plan, in, denials)));
+        if (denials.first(start, end) == null) {
+            return Optional.empty();
+        }
+        try {
+            // Without the bytes after the body, which brokers ignore.
+            return Optional.of(split(registry, frame, new FrameCursor(frame.slice(0, end)).at(start), denials));
+        } catch (ErrorWriter.TooLargeException e) {
+            return Optional.of(new PartialRejection(null, null));
+        }
     }
 
-    private static PartialRejection split(
-            CodecRegistry registry, ByteBuffer frame, int start, int end, RequestSplitter splitter) {
+    private static PartialRejection split(CodecRegistry registry, ByteBuffer frame, FrameCursor body, Denials denials) {
         RequestId id = RequestId.peek(frame);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
         MessagePlan response = MessagePlan.of(registry.response(id.apiKey()), id.apiVersion());
-        FieldValues values = body(plan, frame.slice(0, end), start);
-        RequestSplitter.Scope scope = new RequestSplitter.Scope(
-                plan.body(), start, end, values, response.schema().body());
-        Optional<KafkaError> error = splitter.errorOf(scope);
-        if (error.isPresent()) {
-            return whole(registry, frame, error.get());
+        SplitPlan arrays = SplitPlan.of(plan, response);
+        RequestSplitter splitter = new RequestSplitter(body, denials);
+        KafkaError error = splitter.errorOf(arrays, body.position(), body.position() + body.remaining());
+        if (error != null) {
+            return whole(registry, frame, error);
         }
-        SplitStruct split = splitter.split(scope);
-        Map<String, Object> remaining = new LinkedHashMap<>(split.remaining().fields());
-        if (id.apiKey() == ApiKeys.FETCH && remaining.get(SESSION_EPOCH) instanceof Integer epoch) {
-            // In a session the client would never name the rejected partitions again, and the broker never return them.
-            if (epoch > 0) {
-                return whole(registry, frame, KafkaError.INVALID_FETCH_SESSION_EPOCH);
-            }
-            remaining.put(SESSION_EPOCH, FINAL_EPOCH);
+        FrameCursor epoch = id.apiKey() == ApiKeys.FETCH ? field(plan, body, SESSION_EPOCH) : null;
+        // In a session the client would never name the rejected partitions again, and the broker never return them.
+        if (epoch != null && epoch.readInt32() > 0) {
+            return whole(registry, frame, KafkaError.INVALID_FETCH_SESSION_EPOCH);
         }
-        if (!ALWAYS_FORWARDED.contains(id.apiKey()) && split.arrays().stream().allMatch(SplitArray::isEmptied)) {
-            boolean isAcksZero =
-                    id.apiKey() == ApiKeys.PRODUCE && Short.valueOf((short) 0).equals(values.get("Acks"));
-            return new PartialRejection(null, isAcksZero ? null : errorsOnly(id, response.schema(), split));
+        SplitStruct split = splitter.split(arrays, body.position());
+        if (epoch != null) {
+            splitter.splices().replaceInt(epoch.position() - Integer.BYTES, epoch.position(), FINAL_EPOCH);
         }
-        ByteBuffer request = withBody(plan, frame, start, new FieldValues(remaining, values.unknownTags()));
-        PartialRejection partial = new PartialRejection(new Forwarding(request, split, response), null);
+        ResponseMerger merger = new ResponseMerger(response, split, splitter.errors());
+        if (!ALWAYS_FORWARDED.contains(id.apiKey()) && split.isEmptied()) {
+            FrameCursor acks = id.apiKey() == ApiKeys.PRODUCE ? field(plan, body, "Acks") : null;
+            return new PartialRejection(
+                    null, acks != null && acks.readInt16() == 0 ? null : merger.errorsOnly(id.correlationId()));
+        }
+        ByteBuffer request = splitter.splices().copy(body);
         if (id.apiKey() == ApiKeys.ADD_PARTITIONS_TO_TXN && id.apiVersion() <= LAST_PRODUCER_VERSION) {
             // After any error a producer assumes that nothing was added, and would never end the transaction.
             Optional<ByteBuffer> others =
                     whole(registry, request, KafkaError.OPERATION_NOT_ATTEMPTED).response();
             return new PartialRejection(
-                    null, others.map(partial::merge).orElseGet(() -> errorsOnly(id, response.schema(), split)));
+                    null, others.map(merger::merge).orElseGet(() -> merger.errorsOnly(id.correlationId())));
         }
-        return partial;
+        return new PartialRejection(new Forwarding(request, merger), null);
+    }
+
+    private static @Nullable FrameCursor field(MessagePlan plan, FrameCursor body, String name) {
+        return plan.body().find(body, body.position(), plan.body().field(name));
     }
 
     private static PartialRejection whole(CodecRegistry registry, ByteBuffer frame, KafkaError error) {
-        RequestId id = RequestId.peek(frame);
-        Frames frames = new Frames(registry, ReadProfile.KAFKA, ReadLimits.DEFAULT.withMaxFrameBytes(frame.limit()));
-        ResponseHeader header = new ResponseHeader(id.correlationId());
         return new PartialRejection(
-                null,
-                new ErrorResponses(registry)
-                        .create(frames.decodeRequest(frame.duplicate()).body(), id.apiVersion(), error)
-                        .map(body -> ByteBuffer.wrap(frames.encodeResponse(id.apiKey(), id.apiVersion(), header, body)))
-                        .orElse(null));
-    }
-
-    private static ByteBuffer errorsOnly(RequestId id, MessageSchema response, SplitStruct split) {
-        FieldValues empty = new RequiredValues(id.apiVersion())
-                .complete(response.body(), new FieldValues(Map.of(), Collections.emptySortedMap()));
-        byte[] body = ValueWriter.write(response, id.apiVersion(), split.merge(empty, false));
-        return ByteBuffer.wrap(FrameBytes.of(response, id.apiVersion(), id.correlationId(), null, body));
+                null, new ErrorResponses(registry).createFrame(frame, error).orElse(null));
     }
 
     /** Returns the request without the rejected elements; empty if nothing is left to forward. */
@@ -159,8 +143,8 @@ public final class PartialRejection {
     /**
      * Returns the response for the client if there is no {@linkplain #remainingRequest remaining request}.
      *
-     * @return empty if there is a remaining request, or if no response can carry the error, as with {@code acks=0}. A broker
-     *     closes the connection in that case
+     * @return empty if there is a remaining request, or if no response can carry the error, as with {@code acks=0}, or
+     *     the errors are {@linkplain ErrorResponses#createFrame too large}. Close the connection in those cases
      */
     public Optional<ByteBuffer> response() {
         return Optional.ofNullable(localResponse).map(ByteBuffer::duplicate);
@@ -176,23 +160,6 @@ public final class PartialRejection {
         if (forwarding == null) {
             throw new IllegalStateException("there is no remaining request, so there is no response to merge");
         }
-        MessagePlan plan = forwarding.response();
-        ByteBuffer frame = response.slice();
-        int start = plan.openFrame(frame).position();
-        boolean hasSession = plan.schema().apiKey() == ApiKeys.SHARE_FETCH;
-        return withBody(plan, frame, start, forwarding.split().merge(body(plan, frame, start), hasSession));
-    }
-
-    private static FieldValues body(MessagePlan plan, ByteBuffer frame, int start) {
-        return ValueReader.read(plan.schema(), plan.version(), frame.slice(start, frame.limit() - start));
-    }
-
-    private static ByteBuffer withBody(MessagePlan plan, ByteBuffer frame, int start, FieldValues values) {
-        byte[] body = ValueWriter.write(plan.schema(), plan.version(), values);
-        return ByteBuffer.allocate(start + body.length)
-                .putInt(start - Integer.BYTES + body.length)
-                .put(frame.slice(Integer.BYTES, start - Integer.BYTES))
-                .put(body)
-                .flip();
+        return forwarding.merger().merge(response);
     }
 }

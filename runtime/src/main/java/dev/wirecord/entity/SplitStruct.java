@@ -1,75 +1,89 @@
 package dev.wirecord.entity;
 
-import dev.wirecord.explain.FieldValues;
-import java.util.ArrayList;
+import dev.wirecord.plan.FieldPlan;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, or one of its elements, from whose arrays the denied elements have been removed.
+ * What has been removed from a request, or from one of its elements.
  *
- * @param remaining the values to forward
- * @param arrays the arrays whose elements can fail separately
+ * @param arrays the arrays that have elements, and whose elements can fail separately
  */
-record SplitStruct(FieldValues remaining, List<SplitArray> arrays) {
+record SplitStruct(SplitPlan plan, List<SplitArray> arrays) {
 
-    /**
-     * An array of the request, and what its counterpart in the response lacks.
-     *
-     * @param responseField the name of the counterpart
-     * @param keyField the name of the field that identifies a response element
-     * @param size the number of elements in the client's request
-     * @param errors the response elements for the removed elements, by their index in the client's request
-     * @param nested the elements that are forwarded in part, by the key of their response element
-     */
-    record SplitArray(
-            String responseField,
-            String keyField,
-            int size,
-            Map<Integer, FieldValues> errors,
-            Map<@Nullable Object, SplitStruct> nested) {
-
-        boolean isEmptied() {
-            return errors.size() == size;
-        }
-
-        private List<FieldValues> merge(List<?> received, boolean hasSession) {
-            Map<@Nullable Object, SplitStruct> unmerged = new HashMap<>(nested);
-            List<FieldValues> kept = new ArrayList<>();
-            // To some brokers and versions an empty array means "all". Only a session adds elements legitimately.
-            for (Object each : isEmptied() && !hasSession ? List.of() : received) {
-                FieldValues element = (FieldValues) each;
-                SplitStruct split = unmerged.remove(element.get(keyField));
-                kept.add(split == null ? element : split.merge(element, hasSession));
-            }
-            // Each error takes the index of its request element, because results such as those of CreateAcls have no
-            // key.
-            List<FieldValues> merged = new ArrayList<>();
-            Iterator<FieldValues> others = kept.iterator();
-            for (int i = 0; i < size; i++) {
-                FieldValues error = errors.get(i);
-                if (error != null) {
-                    merged.add(error);
-                } else if (others.hasNext()) {
-                    merged.add(others.next());
-                }
-            }
-            others.forEachRemaining(merged::add);
-            return merged;
-        }
+    boolean isEmptied() {
+        return arrays.stream().allMatch(SplitArray::isEmptied);
     }
 
-    /** Returns the broker's response to the remaining request, completed with the errors. */
-    FieldValues merge(FieldValues response, boolean hasSession) {
-        Map<String, Object> fields = new LinkedHashMap<>(response.fields());
+    /** Returns the array whose counterpart is a field of the response, if there is one. */
+    @Nullable SplitArray arrayFor(FieldPlan results) {
         for (SplitArray array : arrays) {
-            List<?> received = response.get(array.responseField()) instanceof List<?> list ? list : List.of();
-            fields.put(array.responseField(), array.merge(received, hasSession));
+            if (array.slot.results().equals(results)) {
+                return array;
+            }
         }
-        return new FieldValues(fields, response.unknownTags());
+        return null;
+    }
+
+    /** An array of the request, and the elements that its counterpart in the response will lack. */
+    static final class SplitArray {
+
+        // The ints of one error: its index in the client's request, and the range of its response element.
+        private static final int INDEX = 0;
+        private static final int START = 1;
+        private static final int END = 2;
+        private static final int STRIDE = 3;
+
+        final SplitPlan.Slot slot;
+
+        /**
+         * The elements that are forwarded in part, by the encoded key of their response element. The keys are strings, because
+         * a hash map can sort those if a client makes their hash codes collide.
+         */
+        final Map<String, SplitStruct> nested = new HashMap<>();
+
+        /** The number of elements in the client's request. */
+        private final int size;
+
+        private int[] errors = new int[STRIDE];
+        private int errorCount;
+
+        SplitArray(SplitPlan.Slot slot, int size) {
+            this.slot = slot;
+            this.size = size;
+        }
+
+        void addError(int index, int start, int end) {
+            int at = STRIDE * errorCount++;
+            if (at == errors.length) {
+                errors = Arrays.copyOf(errors, STRIDE * Math.min(size, 2 * errorCount));
+            }
+            errors[at + INDEX] = index;
+            errors[at + START] = start;
+            errors[at + END] = end;
+        }
+
+        int errorCount() {
+            return errorCount;
+        }
+
+        int index(int error) {
+            return errors[STRIDE * error + INDEX];
+        }
+
+        int start(int error) {
+            return errors[STRIDE * error + START];
+        }
+
+        int end(int error) {
+            return errors[STRIDE * error + END];
+        }
+
+        boolean isEmptied() {
+            return errorCount == size;
+        }
     }
 }

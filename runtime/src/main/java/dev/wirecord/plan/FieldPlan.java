@@ -1,6 +1,7 @@
 package dev.wirecord.plan;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.Output;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
@@ -58,6 +59,33 @@ public final class FieldPlan {
         return valueType;
     }
 
+    /** Returns the index among the positional fields of the struct, or -1 for a tagged field. */
+    public int index() {
+        return index;
+    }
+
+    public boolean isArray() {
+        return isArray;
+    }
+
+    public boolean isCompact() {
+        return isCompact;
+    }
+
+    public boolean isNullable() {
+        return isNullable;
+    }
+
+    /** Returns the size of each value, or -1 if it varies. */
+    public int valueSize() {
+        return valueSize;
+    }
+
+    /** Returns the plan of the values, or null if they are not structs. */
+    public @Nullable StructPlan struct() {
+        return struct;
+    }
+
     /** Returns the path for error messages, such as {@code topics.partitions.records}. */
     public String path() {
         return path;
@@ -79,6 +107,26 @@ public final class FieldPlan {
         }
     }
 
+    /** Skips one value, without the null marker of a struct. */
+    public void skipValue(FrameCursor in) {
+        if (struct != null) {
+            struct.skip(in);
+        } else {
+            in.skip(valueSize >= 0 ? valueSize : Math.max(readLength(in), 0));
+        }
+    }
+
+    /** Writes the element count of an array, or else the length of a string, bytes or records value. */
+    public void writeLength(ByteWriter out, int length) {
+        if (isCompact) {
+            out.writeCompactLength(length);
+        } else if (isString && !isArray) {
+            out.writeInt16((short) length);
+        } else {
+            out.writeLength(length);
+        }
+    }
+
     /** Reads a string value. */
     public @Nullable String readString(FrameCursor in) {
         int length = readLength(in);
@@ -95,7 +143,7 @@ public final class FieldPlan {
     }
 
     /** Reads the element count of an array, which is -1 for null. */
-    int readCount(FrameCursor in) {
+    public int readCount(FrameCursor in) {
         int count = isCompact ? in.readVarint() - 1 : in.readInt32();
         if (count < (isNullable ? -1 : 0) || (count > in.remaining() && !allowsEmptyElements(count))) {
             throw invalid(in, "element count", count);
@@ -108,7 +156,7 @@ public final class FieldPlan {
     }
 
     /** Reads the null marker of a struct, if it has one, and returns whether the struct follows. */
-    boolean readPresence(FrameCursor in) {
+    public boolean readPresence(FrameCursor in) {
         if (!isNullable) {
             return true;
         }

@@ -79,7 +79,6 @@ public abstract class FieldWalk<R> {
     }
 
     private boolean walkTaggedField(StructPlan struct, int tag, @Nullable Step<R> step, int structStart) {
-        int sizeStart = in.position();
         int size = in.readVarint();
         int valueStart = in.position();
         FieldPlan field = struct.taggedField(in, tag);
@@ -94,10 +93,7 @@ public abstract class FieldWalk<R> {
             StructPlan.requireEndOfTag(in, field);
         }
         in.widen(outer);
-        int growth = splices.growthFrom(valueStart);
-        if (growth != 0) {
-            splices.replaceVarint(sizeStart, valueStart, size + growth);
-        }
+        splices.resizeTaggedField(valueStart, valueStart + size);
         return isKept;
     }
 

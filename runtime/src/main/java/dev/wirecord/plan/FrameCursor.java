@@ -3,6 +3,7 @@ package dev.wirecord.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.UUID;
@@ -16,6 +17,9 @@ public final class FrameCursor {
 
     /** The size from which a payload is cheaper to pass on as a view than to copy. */
     static final int LONG_PAYLOAD = 1024;
+
+    /** The size below which a view of a direct buffer takes more memory than its bytes. */
+    private static final int SHORT_RANGE = 64;
 
     private final ByteBuffer buffer;
     private final byte @Nullable [] array;
@@ -147,6 +151,9 @@ public final class FrameCursor {
     /** Reads a string and rejects invalid UTF-8, for which Kafka would see a name other than the bytes say. */
     String readUtf8(int length) {
         require(length);
+        if (length == 0) {
+            return "";
+        }
         byte[] bytes = array;
         int offset = base + position;
         if (bytes == null) {
@@ -170,6 +177,19 @@ public final class FrameCursor {
             System.arraycopy(array, base + from, target, offset, length);
         } else {
             buffer.get(base + from, target, offset, length);
+        }
+    }
+
+    /** Appends a range of the frame, which this cursor or another has read. */
+    public void copyTo(ByteWriter out, int from, int to) {
+        if (array != null) {
+            out.writeRaw(array, base + from, to - from);
+        } else if (to - from >= SHORT_RANGE) {
+            out.writeRaw(view(from, to - from));
+        } else {
+            for (int at = from; at < to; at++) {
+                out.writeInt8(get(at));
+            }
         }
     }
 

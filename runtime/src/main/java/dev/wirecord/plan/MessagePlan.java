@@ -7,6 +7,7 @@ import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The compiled layout of one message in one version. Thread-safe. */
 public final class MessagePlan {
@@ -20,6 +21,7 @@ public final class MessagePlan {
     private final int version;
     private final StructPlan body;
     private final Map<Selector<?>, Selection<?>> selections = new ConcurrentHashMap<>();
+    private final Map<Object, Object> derived = new ConcurrentHashMap<>();
 
     /**
      * Compiles a plan without caching it.
@@ -63,6 +65,11 @@ public final class MessagePlan {
             selections.put(selector, known);
         }
         return (Selection<R>) known;
+    }
+
+    /** Returns something that is compiled from this plan, and caches it under a key. It must refer to no codec. */
+    public <T> T derive(Object key, Class<T> type, Supplier<T> compiler) {
+        return type.cast(derived.computeIfAbsent(key, unused -> compiler.get()));
     }
 
     /** Returns a cursor at the body of a complete frame, after checking its size prefix. */

@@ -69,14 +69,24 @@ public final class Splices {
         add(start, end, offset);
     }
 
-    void replaceVarint(int start, int end, int value) {
+    private void replaceVarint(int start, int end, int value) {
         int offset = reserve(MAX_VARINT_SIZE);
         putVarint(value);
         add(start, end, offset);
     }
 
+    /** Corrects the size of the tagged field that was walked last, whose value has the given range. */
+    public void resizeTaggedField(int valueStart, int valueEnd) {
+        int size = valueEnd - valueStart;
+        int growth = growthFrom(valueStart);
+        if (growth != 0) {
+            int sizeBytes = (Integer.SIZE + 6 - Integer.numberOfLeadingZeros(size | 1)) / 7;
+            replaceVarint(valueStart - sizeBytes, valueStart, size + growth);
+        }
+    }
+
     /** Removes the range that was walked last, and discards the replacements within it. */
-    void remove(int start, int end) {
+    public void remove(int start, int end) {
         size = indexOf(start);
         add(start, end, used);
     }

@@ -44,6 +44,15 @@ public final class StructPlan {
         return schema;
     }
 
+    public boolean hasTagSection() {
+        return hasTagSection;
+    }
+
+    /** Skips the whole struct, and checks that it is well-formed. */
+    public void skip(FrameCursor in) {
+        whole.skip(in);
+    }
+
     /** Returns whether the struct takes no bytes in this version. */
     boolean isEmpty() {
         return !hasTagSection
@@ -131,7 +140,8 @@ public final class StructPlan {
                 return tagged.get(i);
             }
         }
-        for (FieldSchema field : schema.fields()) {
+        for (int i = 0; i < schema.fields().size(); i++) {
+            FieldSchema field = schema.fields().get(i);
             if (field.tag() == tag) {
                 throw in.malformed("tag " + tag + " (" + field.name() + ") is not valid in this version");
             }

@@ -38,8 +38,7 @@ public final class ErrorMarker {
             if (places.isCode(field)) {
                 fields.put(field.name(), field.type() instanceof ArrayType ? List.of(code) : code);
             } else if (places.isMessage(field)) {
-                // Clients have a text of their own for each code, which an empty message would replace.
-                fields.put(field.name(), places.isNullable(field) ? null : "");
+                fields.put(field.name(), places.message(field));
             }
         }
         return new FieldValues(fields, values.unknownTags());
@@ -66,7 +65,7 @@ public final class ErrorMarker {
     }
 
     /** Returns an element with the code in its own field, or else in those of its parts. */
-    public FieldValues markElement(StructSchema struct, FieldValues element) {
+    private FieldValues markElement(StructSchema struct, FieldValues element) {
         return places.hasCode(struct) ? withCode(struct, element) : withMarkedParts(struct, element);
     }
 }

@@ -4,6 +4,7 @@ import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields in which a response has the code of an error.
@@ -36,8 +37,9 @@ public record ErrorPlaces(int version, boolean atTop, boolean inElements) {
                 && field.isPositional(version);
     }
 
-    boolean isNullable(FieldSchema field) {
-        return field.isNullable(version);
+    /** Returns the value of a message field. Clients have their own text for each code, which "" would replace. */
+    @Nullable String message(FieldSchema field) {
+        return field.isNullable(version) ? null : "";
     }
 
     /** Whether the struct has a code of its own. */

@@ -1,26 +1,25 @@
 package dev.wirecord.rejection;
 
-import dev.wirecord.explain.FieldValues;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.schema.ArrayType;
+import dev.wirecord.plan.FieldPlan;
+import dev.wirecord.plan.MessagePlan;
+import dev.wirecord.plan.StructPlan;
+import dev.wirecord.rejection.ErrorTemplate.Part;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.FieldType;
-import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the elements in which a response has its errors: one for each topic, partition, group or the like that the request
+ * Compiles the templates of error responses. They have one element for each topic, partition, group or the like that the request
  * names. An array of the response belongs to the request's array of the same name, or else to its first.
  */
 public final class NamedParts {
@@ -42,127 +41,173 @@ public final class NamedParts {
 
     private static final Long UNKNOWN_OFFSET = -1L;
 
-    private final MessageSchema request;
-    private final ErrorPlaces places;
+    private record Key(MessagePlan request, ErrorPlaces places) {}
 
-    public NamedParts(MessageSchema request, ErrorPlaces places) {
+    private final MessagePlan request;
+    private final MessagePlan response;
+    private final ErrorPlaces places;
+    private final FieldEncoder encoder;
+
+    public NamedParts(MessagePlan request, MessagePlan response, ErrorPlaces places) {
         this.request = request;
+        this.response = response;
         this.places = places;
+        this.encoder = new FieldEncoder(response);
     }
 
-    /** The values of a response that has its elements, as far as errors need them, but no codes yet. */
-    public FieldValues answer(StructSchema response, FieldValues asked) {
-        return struct(places.inElements() ? parts(response, new RequestPart(request.body(), asked)) : Map.of());
+    /** Returns the cached template of the response body. */
+    public ErrorTemplate body() {
+        return response.derive(new Key(request, places), ErrorTemplate.class, this::compileBody);
+    }
+
+    private ErrorTemplate compileBody() {
+        StructPlan body = response.body();
+        return template(body, field -> {
+            if (places.leadsToCode(field.schema())) {
+                return places.inElements() ? nested(body, field, new RequestShape(request.body(), null)) : null;
+            }
+            return places.atTop() ? error(field) : null;
+        });
     }
 
     /**
      * Finds the array of a request struct for each of whose elements a field of the response has one with an error code.
      *
-     * @return the name of that array; empty if there is not exactly one
+     * @return empty if there is not exactly one
      */
-    public Optional<String> source(FieldSchema responseField, StructSchema struct, FieldValues values) {
-        if (!(responseField.type() instanceof ArrayType) || !places.leadsToCode(responseField)) {
+    public Optional<FieldPlan> source(FieldPlan responseField, StructPlan requestStruct) {
+        if (!responseField.isArray() || !places.leadsToCode(responseField.schema())) {
             return Optional.empty();
         }
-        List<List<String>> sources = sources(responseField, new RequestPart(struct, values));
+        List<List<FieldPlan>> sources = sources(responseField, new RequestShape(requestStruct, null));
         return sources.size() == 1 && sources.get(0).size() == 1
                 ? Optional.of(sources.get(0).get(0))
                 : Optional.empty();
     }
 
-    /** Creates the response element for one element of a request, without codes. */
-    public FieldValues element(StructSchema struct, FieldType requestType, Object requestElement) {
-        return part(struct, new RequestPart(requestType, requestElement), true);
+    /** Compiles the template of the response element for an element of a request's array. */
+    public ErrorTemplate element(StructPlan struct, FieldPlan requestArray) {
+        return part(struct, RequestShape.elementOf(requestArray), true);
     }
 
-    /** Returns the name of the field that identifies a response element, or "" if it has none. */
-    public String keyField(StructSchema struct) {
-        return struct.fields().stream()
-                .filter(field -> places.isData(field) && !places.leadsToCode(field))
-                .map(FieldSchema::name)
-                .findFirst()
-                .orElse("");
+    /** Returns the field that identifies a response element, or null if it has none. */
+    public @Nullable FieldPlan keyField(StructPlan struct) {
+        return struct.fields().stream().filter(this::isOwnData).findFirst().orElse(null);
     }
 
-    private Map<String, Object> parts(StructSchema response, RequestPart asked) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        for (FieldSchema field : response.fields()) {
-            StructSchema struct = field.struct();
-            if (struct != null && places.leadsToCode(field)) {
-                boolean isArray = field.type() instanceof ArrayType;
-                fields.put(
-                        field.name(),
-                        isArray
-                                ? elements(field, struct, asked)
-                                : part(struct, asked, !FieldHints.isMapEntry(response)));
+    private boolean isOwnData(FieldPlan field) {
+        return places.isData(field.schema()) && !places.leadsToCode(field.schema());
+    }
+
+    /** Compiles one struct. Its first field identifies the request's part, except in a map value, where the key does. */
+    private ErrorTemplate part(StructPlan struct, RequestShape named, boolean startsWithId) {
+        FieldPlan id = startsWithId ? keyField(struct) : null;
+        boolean hasCode = places.hasCode(struct.schema());
+        return template(struct, field -> {
+            if (isOwnData(field)) {
+                return data(field, named, field.equals(id));
+            }
+            if (places.leadsToCode(field.schema())) {
+                return hasCode ? null : nested(struct, field, named);
+            }
+            return hasCode ? error(field) : null;
+        });
+    }
+
+    /** Compiles a struct whose fields have their defaults where the function returns null. */
+    private ErrorTemplate template(StructPlan struct, Function<FieldPlan, @Nullable Part> compiler) {
+        List<Part> parts = new ArrayList<>();
+        for (FieldPlan field : struct.fields()) {
+            if (field.index() >= 0) {
+                Part part = compiler.apply(field);
+                parts.add(part == null ? Part.constant(encoder.defaultOf(field)) : part);
             }
         }
-        return fields;
+        parts.add(Part.constant(encoder.tagSection(struct)));
+        return new ErrorTemplate(parts);
     }
 
-    private List<FieldValues> elements(FieldSchema array, StructSchema struct, RequestPart asked) {
-        List<List<String>> sources = sources(array, asked);
-        if (sources.isEmpty()) {
-            return List.of(part(struct, RequestPart.UNNAMED, true));
+    private @Nullable Part error(FieldPlan field) {
+        if (places.isCode(field.schema())) {
+            return (writer, position, out) -> {
+                if (field.isArray()) {
+                    field.writeLength(out, 1);
+                }
+                writer.writeCode(out);
+            };
         }
-        Stream<FieldValues> elements =
-                sources.stream().flatMap(path -> follow(path, asked)).map(part -> part(struct, part, true));
-        // What two arrays of the request name is answered once.
-        return (sources.size() > 1 ? elements.distinct() : elements).toList();
+        return places.isMessage(field.schema())
+                ? Part.constant(encoder.encode(field, places.message(field.schema())))
+                : null;
     }
 
-    private List<List<String>> sources(FieldSchema array, RequestPart asked) {
-        List<List<String>> exceptions = asked.type() == request.body() ? SOURCES.get(request.apiKey()) : null;
-        return exceptions == null
-                ? asked.arrayLike(array.name()).stream().map(List::of).toList()
-                : exceptions;
-    }
-
-    private static Stream<RequestPart> follow(List<String> path, RequestPart from) {
-        Stream<RequestPart> parts = Stream.of(from);
-        for (String array : path) {
-            parts = parts.flatMap(part -> part.elements(array));
-        }
-        return parts;
-    }
-
-    /** Creates one struct. Its first field identifies the request's part, except in a map value, where the key does. */
-    private FieldValues part(StructSchema struct, RequestPart named, boolean startsWithId) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        boolean isFirst = startsWithId;
-        for (FieldSchema field : struct.fields()) {
-            if (places.isData(field) && !places.leadsToCode(field)) {
-                fillIn(fields, field, named, isFirst);
-                isFirst = false;
-            }
-        }
-        if (!places.hasCode(struct)) {
-            fields.putAll(parts(struct, named));
-        }
-        return struct(fields);
-    }
-
-    private void fillIn(Map<String, @Nullable Object> fields, FieldSchema field, RequestPart named, boolean isFirst) {
-        if (field.type() == ScalarType.RECORDS) {
+    private @Nullable Part data(FieldPlan field, RequestShape named, boolean isFirst) {
+        if (field.schema().type() == ScalarType.RECORDS) {
             // The default is null, for which librdkafka refuses the whole response.
-            fields.put(field.name(), ByteBuffer.allocate(0));
-        } else if (isOffset(field)) {
-            fields.put(field.name(), UNKNOWN_OFFSET);
-        } else {
-            named.copyTo(fields, field, isFirst);
-            if (fields.get(field.name()) == null && !places.isNullable(field)) {
-                fields.remove(field.name());
-            }
+            return Part.constant(encoder.encode(field, ByteBuffer.allocate(0)));
         }
+        if (isOffset(field.schema())) {
+            return Part.constant(encoder.encode(field, UNKNOWN_OFFSET));
+        }
+        return named.sourceOf(field.schema(), isFirst)
+                .map(source -> new CopiedPart(request, named, source, encoder, field))
+                .orElse(null);
+    }
+
+    private Part nested(StructPlan parent, FieldPlan field, RequestShape named) {
+        StructPlan struct = Objects.requireNonNull(field.struct());
+        if (!field.isArray()) {
+            ErrorTemplate only = part(struct, named, !FieldHints.isMapEntry(parent.schema()));
+            return (writer, position, out) -> {
+                if (field.isNullable()) {
+                    out.writeStructMarker(true);
+                }
+                only.write(writer, position, out);
+            };
+        }
+        List<ElementsPart.Source> sources = sources(field, named).stream()
+                .map(path -> new ElementsPart.Source(path, element(struct, path.get(path.size() - 1))))
+                .toList();
+        if (sources.isEmpty()) {
+            ErrorTemplate only = part(struct, RequestShape.NONE, true);
+            return (writer, position, out) -> {
+                field.writeLength(out, 1);
+                only.write(writer, position, out);
+            };
+        }
+        return new ElementsPart(field, Objects.requireNonNull(named.struct()), sources);
+    }
+
+    private List<List<FieldPlan>> sources(FieldPlan array, RequestShape named) {
+        List<List<String>> exceptions = request.body().equals(named.struct())
+                ? SOURCES.get(request.schema().apiKey())
+                : null;
+        return exceptions == null
+                ? named.arrayLike(array.schema().name()).stream().map(List::of).toList()
+                : exceptions.stream()
+                        .map(path -> follow(path, named))
+                        .filter(path -> !path.isEmpty())
+                        .toList();
+    }
+
+    /** Returns the arrays with the given names, each nested in the one before; none if one of them is missing. */
+    private static List<FieldPlan> follow(List<String> names, RequestShape from) {
+        List<FieldPlan> path = new ArrayList<>();
+        RequestShape shape = from;
+        for (String name : names) {
+            FieldPlan array = shape.field(name).filter(FieldPlan::isArray).orElse(null);
+            if (array == null) {
+                return List.of();
+            }
+            path.add(array);
+            shape = RequestShape.elementOf(array);
+        }
+        return path;
     }
 
     private static boolean isOffset(FieldSchema field) {
         return field.type() == ScalarType.INT64
                 && !LogicalType.is(field, Kind.TIME_NANOS)
                 && (field.name().endsWith("Offset") || field.name().endsWith("Watermark"));
-    }
-
-    private static FieldValues struct(Map<String, @Nullable Object> fields) {
-        return new FieldValues(fields, Collections.emptySortedMap());
     }
 }

@@ -1,4 +1,4 @@
-/** Builds the values of error responses from the schemas of a request and its response. Not exported. */
+/** Builds error responses from the schemas of a request and its response. Not exported. */
 @NullMarked
 package dev.wirecord.rejection;
 

@@ -3,8 +3,14 @@ package dev.wirecord.conversation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.rejection.ErrorMarker;
+import dev.wirecord.explain.ValueReader;
+import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.io.ByteWriter;
+import dev.wirecord.plan.FrameCursor;
+import dev.wirecord.plan.MessagePlan;
 import dev.wirecord.rejection.ErrorPlaces;
+import dev.wirecord.rejection.ErrorTemplate;
+import dev.wirecord.rejection.ErrorWriter;
 import dev.wirecord.rejection.NamedParts;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldSchemaBuilder;
@@ -13,6 +19,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +53,8 @@ class OwnApisTest {
                 answer(
                         "Lines",
                         List.of(
-                                values(Map.of("ArticleNumber", 5L, "ErrorCode", CODE)),
-                                values(Map.of("ArticleNumber", 6L, "ErrorCode", CODE)))),
+                                values(Map.of("ArticleNumber", 5L, "Quantity", 0, "ErrorCode", CODE)),
+                                values(Map.of("ArticleNumber", 6L, "Quantity", 0, "ErrorCode", CODE)))),
                 answer(FieldSchema.array("Lines", result)));
     }
 
@@ -79,8 +86,12 @@ class OwnApisTest {
     private static Optional<FieldValues> answer(FieldSchemaBuilder field) {
         MessageSchema response = message(MessageType.RESPONSE, field);
         ErrorPlaces places = ErrorPlacement.of(response, 0, KafkaError.INVALID_REQUEST);
-        FieldValues named = new NamedParts(ORDER, places).answer(response.body(), ASKED);
-        return new ErrorMarker(places, KafkaError.INVALID_REQUEST.code()).mark(response.body(), named);
+        ErrorTemplate template = new NamedParts(new MessagePlan(ORDER, 0), new MessagePlan(response, 0), places).body();
+        FrameCursor request = new FrameCursor(ByteBuffer.wrap(ValueWriter.write(ORDER, 0, ASKED)));
+        ByteWriter out = new ByteWriter();
+        return ErrorWriter.limited(request).write(template, 0, CODE, out)
+                ? Optional.of(ValueReader.read(response, 0, out.toByteBuffer()))
+                : Optional.empty();
     }
 
     private static Optional<FieldValues> answer(String field, Object value) {

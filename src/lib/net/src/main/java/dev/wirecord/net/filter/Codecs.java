@@ -9,8 +9,28 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.internal.Catalog;
 
-/** The thread-safe helpers that all connections of a chain share. */
-record Codecs(CodecRegistry registry, Frames frames, ErrorResponses errors, Entities entities) {
+/**
+ * The thread-safe helpers that all connections of a chain share.
+ *
+ * @param headers decodes the headers of clients' requests
+ * @param requestEntities walks requests, which have a lower limit than the broker's responses
+ */
+record Codecs(
+        CodecRegistry registry,
+        Frames frames,
+        Frames headers,
+        ErrorResponses errors,
+        Entities requestEntities,
+        Entities entities) {
+
+    /**
+     * The most elements or entities of one request that become objects. Each can take one byte in the frame and about a
+     * hundred in memory. It leaves room for a request that names 200,000 partitions and their topics.
+     */
+    static final int MAX_ELEMENTS = 250_000;
+
+    /** Kafka defines no tagged field in a header, and a decoded header is kept while its request is in flight. */
+    private static final int MAX_HEADER_TAGS = 100;
 
     /** For the requests that the chain reads or sends itself, whatever records the user's registry has for them. */
     static final Codecs CATALOG = of(Catalog.REGISTRY);
@@ -18,7 +38,16 @@ record Codecs(CodecRegistry registry, Frames frames, ErrorResponses errors, Enti
     static Codecs of(CodecRegistry registry) {
         // Kafka's profile, so that a filter sees the values that the broker will see.
         Frames frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS).withViews();
-        return new Codecs(registry, frames, new ErrorResponses(registry), new Entities(registry));
+        Frames headers = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS.withMaxTaggedFields(MAX_HEADER_TAGS))
+                .withViews();
+        Entities entities = new Entities(registry);
+        return new Codecs(
+                registry,
+                frames,
+                headers,
+                new ErrorResponses(registry),
+                entities.withMaxEntities(MAX_ELEMENTS),
+                entities);
     }
 
     boolean knows(RequestId id) {

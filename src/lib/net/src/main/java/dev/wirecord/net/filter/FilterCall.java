@@ -123,16 +123,17 @@ public final class FilterCall {
 
     /** Describes what is malformed in a request, if anything. Unlike the cause, the text quotes no secrets. */
     private static @Nullable String malformation(Request failed, Throwable cause) {
+        if (!(cause instanceof MalformedMessageException)) {
+            return null;
+        }
         try {
             failed.body();
         } catch (MalformedMessageException e) {
             return e.getMessage();
         }
         try {
-            if (cause instanceof MalformedMessageException) {
-                // Stricter than decoding.
-                failed.entities();
-            }
+            // Stricter than decoding.
+            failed.entities();
             return null;
         } catch (MalformedMessageException e) {
             return "the entities of " + failed + " are malformed at byte " + e.offset();

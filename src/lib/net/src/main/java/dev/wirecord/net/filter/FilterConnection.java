@@ -140,7 +140,7 @@ public final class FilterConnection implements AutoCloseable {
                             + exchange.id().apiKey() + " in version "
                             + exchange.id().apiVersion());
         } else {
-            RequestHeader header = codecs.frames().decodeRequestHeader(frame.whole());
+            RequestHeader header = codecs.headers().decodeRequestHeader(frame.whole());
             call.start(new Request(codecs, header, frame, exchange.expectsResponse()));
         }
     }

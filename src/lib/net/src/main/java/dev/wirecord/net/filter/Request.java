@@ -10,8 +10,11 @@ import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.plan.ElementCounter;
+import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -70,11 +73,26 @@ public final class Request {
     /**
      * Decodes the request record, anew on each call.
      *
-     * @throws KafkaCodecException if the request is malformed
+     * @throws KafkaCodecException if the request is malformed, or has more than 250,000 array elements and tagged fields
      */
     public Object body() {
+        // An element takes at least one byte.
+        if (frame.size() > Codecs.MAX_ELEMENTS) {
+            requireFewElements();
+        }
         // An exchange keeps secrets out of the error message.
         return exchange(frame()).request(codecs.frames()).body();
+    }
+
+    private void requireFewElements() {
+        MessagePlan plan = MessagePlan.of(codecs.registry().request(apiKey()), apiVersion());
+        if (!ElementCounter.hasAtMost(Codecs.MAX_ELEMENTS, plan, frame())) {
+            throw new MalformedMessageException(
+                    this + " must have at most " + Codecs.MAX_ELEMENTS
+                            + " array elements and tagged fields to be decoded",
+                    0,
+                    frame.size());
+        }
     }
 
     /**
@@ -91,22 +109,24 @@ public final class Request {
      * Lists the topics, groups and transactional ids, without decoding the request. Newer versions of Produce, Fetch and other
      * APIs have only topic ids, which {@link FilterContext#topicNames} resolves.
      *
+     * @throws UnsupportedEntityException if there are more than 250,000. If it leaves the filter, the client gets
+     *     POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#list(ByteBuffer)} does
      */
     public List<Entity> entities() {
-        return codecs.entities().list(frame());
+        return codecs.requestEntities().list(frame());
     }
 
     /**
      * Returns this request with its entities renamed or dropped. Long records and bytes are not copied. Topic ids pass unless
      * the mapper drops them; {@link Filter#authorize} checks them by name.
      *
-     * @throws UnsupportedEntityException if the mapper rejects a pattern. If it leaves the filter, the client gets
-     *     POLICY_VIOLATION
+     * @throws UnsupportedEntityException if the mapper rejects a pattern, or there are more than 250,000 entities. If it leaves
+     *     the filter, the client gets POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, EntityMapper)} does
      */
     public Request rename(EntityMapper mapper) {
-        return withFrame(new FrameParts(codecs.entities().rename(frame(), mapper)));
+        return withFrame(new FrameParts(codecs.requestEntities().rename(frame(), mapper)));
     }
 
     Request withFrame(FrameParts changed) {
@@ -156,10 +176,13 @@ public final class Request {
 
     /** Creates an error response, or closes the connection if no response can carry the error. */
     Response error(KafkaError error) {
-        return codecs.errors()
-                .create(body(), apiVersion(), error)
-                .map(this::respond)
+        Response response = codecs.errors()
+                .createFrame(frame(), error)
+                .map(created -> Response.of(this, new FrameParts(created)))
                 .orElse(Response.disconnect());
+        // This error has a version of its own, which encoding the record selects.
+        boolean isVersionZero = apiKey() == ApiKeys.API_VERSIONS && error == KafkaError.UNSUPPORTED_VERSION;
+        return isVersionZero ? respond(response.body()) : response;
     }
 
     /** Returns this request as decoded with other codecs. */

@@ -4,10 +4,12 @@ import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataRequest_MetadataRequestTopicBuilder;
 import dev.wirecord.kafka.MetadataResponse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -25,6 +27,10 @@ public final class TopicNames {
     public static final int METADATA_VERSION = 12;
 
     private static final int MAX_ENTRIES = 100_000;
+
+    /** Bounds the memory of a lookup, because a client can send any number of ids. */
+    private static final int MAX_IDS_PER_LOOKUP = 10_000;
+
     private static final UUID NO_ID = new UUID(0, 0);
 
     private final Map<UUID, String> names = new HashMap<>();
@@ -33,7 +39,7 @@ public final class TopicNames {
     public CompletionStage<Map<UUID, String>> resolve(
             Collection<UUID> ids, Function<MetadataRequest, CompletionStage<MetadataResponse>> broker) {
         Map<UUID, String> found = new HashMap<>();
-        Set<UUID> missing = new LinkedHashSet<>();
+        List<UUID> missing = new ArrayList<>();
         synchronized (this) {
             for (UUID id : ids) {
                 String name = names.get(id);
@@ -44,10 +50,21 @@ public final class TopicNames {
                 }
             }
         }
-        if (missing.isEmpty()) {
-            return CompletableFuture.completedFuture(Collections.unmodifiableMap(found));
+        CompletionStage<Map<UUID, String>> result =
+                CompletableFuture.completedFuture(Collections.unmodifiableMap(found));
+        for (int from = 0; from < missing.size(); from += MAX_IDS_PER_LOOKUP) {
+            List<UUID> batch = missing.subList(from, Math.min(from + MAX_IDS_PER_LOOKUP, missing.size()));
+            result = result.thenCompose(view -> lookUp(batch, found, broker).thenApply(done -> view));
         }
-        return broker.apply(request(missing)).thenApply(response -> {
+        return result;
+    }
+
+    private CompletionStage<Void> lookUp(
+            List<UUID> ids,
+            Map<UUID, String> found,
+            Function<MetadataRequest, CompletionStage<MetadataResponse>> broker) {
+        Set<UUID> missing = new LinkedHashSet<>(ids);
+        return broker.apply(request(missing)).thenAccept(response -> {
             for (MetadataResponse.MetadataResponseTopic topic : response.topics()) {
                 String name = topic.name();
                 if (name != null && !name.isEmpty() && missing.contains(topic.topicId())) {
@@ -55,7 +72,6 @@ public final class TopicNames {
                     remember(topic.topicId(), name);
                 }
             }
-            return Collections.unmodifiableMap(found);
         });
     }
 
