@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.DuplexChannel;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -38,6 +39,7 @@ final class FilterSession {
     private final @Nullable Consumer<? super RequestMetrics> listener;
     private final SerialTasks tasks;
     private final ForwardedRequests upstream;
+    private final ClientReads reads;
 
     /** Calls that no filter has seen yet. Reading pauses while there are any. */
     private final Queue<ClientCall> waiting = new ArrayDeque<>(2);
@@ -70,6 +72,17 @@ final class FilterSession {
         this.listener = listener;
         this.tasks = new SerialTasks(ctx.executor(), this::advance, this::fail);
         this.upstream = new ForwardedRequests(ctx, tasks, limits);
+        this.reads = new ClientReads(ctx);
+    }
+
+    /** Starts to read, whatever the channel's config and the handlers before this one have done so far. */
+    void open() {
+        // No event reaches the handler if its own executor has shut down first.
+        ctx.channel().closeFuture().addListener(closed -> abort(() -> {}));
+        if (ctx.channel() instanceof DuplexChannel duplex && duplex.isActive() && duplex.isInputShutdown()) {
+            endInput();
+        }
+        reads.setEnabled(true);
     }
 
     void read(ByteBuf frame) {
@@ -83,7 +96,10 @@ final class FilterSession {
     }
 
     void readComplete() {
-        tasks.submit(() -> upstream.completeRead(true));
+        tasks.submit(() -> {
+            reads.readComplete();
+            upstream.completeRead(true);
+        });
     }
 
     void write(ByteBuf frame, ChannelPromise promise) {
@@ -135,7 +151,11 @@ final class FilterSession {
     }
 
     private void receive(ByteBuf frame, ChannelPromise promise) {
-        if (!frame.isReadable()) { // Netty's idiom to close after all writes
+        if (!promise.setUncancellable()) {
+            // Without this response, no later one can be matched with its request.
+            frame.release();
+            endUpstream();
+        } else if (!frame.isReadable()) { // Netty's idiom to close after all writes
             frame.release();
             promise.trySuccess();
         } else if (upstream.isClosed()) {
@@ -148,7 +168,9 @@ final class FilterSession {
             } catch (RuntimeException e) {
                 endUpstream();
                 promise.tryFailure(e);
-                ctx.fireExceptionCaught(e);
+                if (!promise.isVoid()) { // which has fired it already
+                    ctx.fireExceptionCaught(e);
+                }
             }
         }
     }
@@ -163,7 +185,7 @@ final class FilterSession {
             start(waiting.remove());
             return; // Starting submits tasks, after which this method runs again.
         }
-        ctx.channel().config().setAutoRead(waiting.isEmpty());
+        reads.setEnabled(waiting.isEmpty());
         boolean drained = inputEnded && !closed && waiting.isEmpty() && started.isEmpty();
         if (!batching || drained) {
             upstream.completeRead(false);
@@ -184,7 +206,10 @@ final class FilterSession {
         limits.hold(call);
         previousForwarded = false;
         FilterConnection filters = connector.get();
-        connection = filters;
+        if (connection == null) {
+            connection = filters;
+            filters.setEventLoop(tasks::submit, ctx.executor()::inEventLoop);
+        }
         FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
         call.retain();
         var unused = filtered.released().thenRun(call::release);

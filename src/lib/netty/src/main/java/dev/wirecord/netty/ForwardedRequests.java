@@ -28,12 +28,10 @@ final class ForwardedRequests {
         this.limits = limits;
     }
 
-    /** Forwards a request. This is the only method that may be called outside the event loop. */
+    /** Forwards a request, after the current task. */
     CompletionStage<Response> send(ClientCall call, Request request) {
         CompletableFuture<Response> response = new CompletableFuture<>();
-        if (!tasks.submit(() -> forward(new Pending(call, request, response)))) {
-            response.complete(Response.disconnect());
-        }
+        tasks.submit(() -> forward(new Pending(call, request, response)));
         return response;
     }
 

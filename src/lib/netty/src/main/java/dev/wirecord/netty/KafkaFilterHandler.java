@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.UnsupportedMessageTypeException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.security.cert.X509Certificate;
@@ -43,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * finished and the channel is then closed; this handler enables {@link ChannelOption#ALLOW_HALF_CLOSURE} for that. {@code
  * close()} forwards nothing more, but first sends the responses that were written before it. Either waits at most 30 seconds.
  *
- * <p>Filters are called on the event loop, and may complete on any thread. They see the client certificate that an {@link
+ * <p>Filters are called on the handler's executor, normally the event loop, and their stages of {@code next.send} and {@code
+ * context.send} complete there. They may send and complete on any thread. They see the client certificate that an {@link
  * SslHandler} in the pipeline has verified.
  */
 public final class KafkaFilterHandler extends ChannelDuplexHandler {
@@ -81,6 +83,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         // Otherwise the end of input destroys the pipeline while requests with acks=0 are still in the filters.
         ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         session = new FilterSession(ctx, () -> connection(ctx), limits, listener);
+        session().open();
     }
 
     boolean isInstalled() {
@@ -154,9 +157,14 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
+            // Not passed on, because a later handler would take it for the end of the requests.
             session().endInput();
-        } else {
-            ctx.fireUserEventTriggered(event);
+            return;
+        }
+        ctx.fireUserEventTriggered(event);
+        // SslHandler leaves the channel open after a close_notify, and the client may wait for ours before its FIN.
+        if (event instanceof SslCloseCompletionEvent) {
+            session().endInput();
         }
     }
 
@@ -168,8 +176,10 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     @Override
     public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-        ctx.channel().closeFuture().addListener(closed -> promise.trySuccess());
-        session().closeGracefully();
+        if (promise.setUncancellable()) {
+            ctx.channel().closeFuture().addListener(closed -> promise.trySuccess());
+            session().closeGracefully();
+        }
     }
 
     @Override
@@ -179,6 +189,11 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
+        // Closing does not stop a decoder from passing on the rest of its last read.
+        KafkaFrameDecoder decoder = ctx.pipeline().get(KafkaFrameDecoder.class);
+        if (decoder != null) {
+            decoder.discardInput();
+        }
         session().handlerRemoved();
     }
 

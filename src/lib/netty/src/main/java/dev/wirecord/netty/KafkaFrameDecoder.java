@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An invalid size prefix fails at once, with a {@link TooLongFrameException} or, if it is negative, a {@link
  * CorruptedFrameException}. The stream cannot be resynchronized after that, so all further input is discarded.
+ *
+ * <p>When the decoder is removed or replaced, the bytes of an incomplete frame are passed to the next handler.
  */
 public final class KafkaFrameDecoder extends ByteToMessageDecoder {
 
@@ -29,7 +31,7 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
     private final int maxFrameBytes;
     private @Nullable ByteBuf partial;
     private int frameLength;
-    private boolean failed;
+    private volatile boolean isDiscarding;
 
     /** Creates a decoder for frames of up to 100 MiB, the default of the broker config {@code socket.request.max.bytes}. */
     public KafkaFrameDecoder() {
@@ -41,9 +43,14 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
         this.maxFrameBytes = limits.maxFrameBytes();
     }
 
+    /** Discards all further input. Thread-safe. */
+    void discardInput() {
+        isDiscarding = true;
+    }
+
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        if (failed) {
+        if (isDiscarding) {
             in.skipBytes(in.readableBytes());
             return;
         }
@@ -60,7 +67,16 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
         // Netty's own cumulation grows in steps of 4 MiB, which takes quadratic time for large frames.
         int received = partial == null ? 0 : partial.readableBytes();
         int length = Math.min(in.readableBytes(), frameLength - received);
-        ByteBuf frame = reserve(ctx.alloc(), received + length).writeBytes(in, length);
+        ByteBuf frame;
+        try {
+            frame = reserve(ctx.alloc(), received + length).writeBytes(in, length);
+        } catch (OutOfMemoryError e) {
+            // Otherwise the base class would accumulate the rest of the frame, and each read would fail again.
+            discardInput();
+            releasePartial();
+            in.skipBytes(in.readableBytes());
+            throw e;
+        }
         if (frame.readableBytes() == frameLength) {
             partial = null;
             out.add(frame);
@@ -72,7 +88,7 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
         if (size >= 0 && size <= maxFrameBytes) {
             return size;
         }
-        failed = true;
+        discardInput();
         in.skipBytes(in.readableBytes());
         throw invalidSize(size);
     }
@@ -104,7 +120,25 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
     }
 
     @Override
+    protected void decodeLast(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws Exception {
+        super.decodeLast(ctx, in, out);
+        releasePartial();
+    }
+
+    @Override
     protected void handlerRemoved0(ChannelHandlerContext ctx) {
+        ByteBuf received = partial;
+        if (received == null || isDiscarding || !ctx.channel().isActive()) {
+            releasePartial();
+            return;
+        }
+        // As the base class does with its own buffer: a replacement must not start in the middle of a frame.
+        partial = null;
+        ctx.fireChannelRead(received);
+        ctx.fireChannelReadComplete();
+    }
+
+    private void releasePartial() {
         if (partial != null) {
             partial.release();
             partial = null;

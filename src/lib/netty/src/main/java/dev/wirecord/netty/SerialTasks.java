@@ -26,24 +26,25 @@ final class SerialTasks {
         this.onFailure = onFailure;
     }
 
-    /** Submits a task, which runs at once if possible. Returns false if the event loop has shut down. */
-    boolean submit(Runnable task) {
-        if (!executor.inEventLoop()) {
-            return submitLater(task);
+    /** Submits a task, which runs at once if possible. */
+    void submit(Runnable task) {
+        if (executor.inEventLoop()) {
+            tasks.add(task);
+            runAll();
+        } else {
+            submitLater(task);
         }
-        tasks.add(task);
-        runAll();
-        return true;
     }
 
-    /** Submits a task that does not run inside this call. Returns false if the event loop has shut down. */
-    boolean submitLater(Runnable task) {
+    /** Submits a task that does not run inside this call. */
+    void submitLater(Runnable task) {
         tasks.add(task);
         try {
             executor.execute(this::runAll);
-            return true;
         } catch (RejectedExecutionException e) {
-            return false;
+            // The tasks still have to release buffers and run close callbacks. Netty notifies these listeners on one
+            // thread, after the executor's last task.
+            executor.terminationFuture().addListener(terminated -> runAll());
         }
     }
 

@@ -10,8 +10,15 @@ final class CountingAllocator extends AbstractByteBufAllocator {
 
     private final AtomicLong allocated = new AtomicLong();
 
+    private final long maxDirectBytes;
+
     CountingAllocator() {
+        this(Long.MAX_VALUE);
+    }
+
+    CountingAllocator(long maxDirectBytes) {
         super(true);
+        this.maxDirectBytes = maxDirectBytes;
     }
 
     long allocatedBytes() {
@@ -26,7 +33,9 @@ final class CountingAllocator extends AbstractByteBufAllocator {
 
     @Override
     protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
-        allocated.addAndGet(initialCapacity);
+        if (allocated.addAndGet(initialCapacity) > maxDirectBytes) {
+            throw new OutOfMemoryError("injected by the test");
+        }
         return ByteBufAllocator.DEFAULT.directBuffer(initialCapacity, maxCapacity);
     }
 

@@ -17,7 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class FilterConnection implements AutoCloseable {
     private volatile OptionalInt brokerId = OptionalInt.empty();
     private volatile @Nullable X509Certificate certificate;
     private volatile String brokerHost = "";
+    private volatile @Nullable FilterExecutor executor;
     private volatile boolean isClosing;
 
     private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
@@ -72,6 +75,19 @@ public final class FilterConnection implements AutoCloseable {
         return sasl != null && sasl.awaitsAuthentication();
     }
 
+    /**
+     * Confines the filters to an event loop: they are called on it, and the stages of {@code next.send} and {@code
+     * context.send} complete on it. By default, a filter runs on the thread on which the previous one called it. Call this
+     * method before the first request.
+     *
+     * @param eventLoop runs tasks one at a time, in order. It gets none as long as the filters stay on its thread
+     * @param inEventLoop returns whether the calling thread is that of the event loop
+     */
+    public void setEventLoop(Executor eventLoop, BooleanSupplier inEventLoop) {
+        executor = new FilterExecutor(
+                Objects.requireNonNull(eventLoop, "eventLoop"), Objects.requireNonNull(inEventLoop, "inEventLoop"));
+    }
+
     /** Sets the client's TLS certificate, which the transport has verified. */
     public void setClientCertificate(X509Certificate verified) {
         certificate = Objects.requireNonNull(verified, "verified");
@@ -88,7 +104,7 @@ public final class FilterConnection implements AutoCloseable {
     }
 
     /**
-     * Passes a client's request to the first filter, on the calling thread.
+     * Passes a client's request to the first filter, on the calling thread or the {@linkplain #setEventLoop event loop}.
      *
      * @param frame exactly one frame with its size prefix. Its position does not change. Its bytes are not copied, and must
      *     stay valid until the call is {@linkplain FilterCall#released released} and its response has been written
@@ -166,6 +182,10 @@ public final class FilterConnection implements AutoCloseable {
 
     Codecs codecs() {
         return codecs;
+    }
+
+    @Nullable FilterExecutor executor() {
+        return executor;
     }
 
     Watchdog watchdog() {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -25,14 +26,24 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     @Override
     public CompletionStage<Response> send(Request request) {
         Objects.requireNonNull(request, "request");
+        FilterExecutor executor = connection.executor();
+        return executor == null || executor.canRunDirectly()
+                ? sendNow(request)
+                : CompletableFuture.completedFuture(request).thenComposeAsync(this::sendNow, executor);
+    }
+
+    private CompletionStage<Response> sendNow(Request request) {
         BufferLeases.Lease lease = call.leaseBuffers();
         if (lease == null) {
             return FilterCall.hasEnded(request);
         }
         CompletionStage<Response> response =
                 index < connection.filters().size() ? filter(request) : sendUpstream(request);
-        return lease.endAfter(response.handle(
-                (result, error) -> error == null ? accept(request, result) : recover(request, unwrap(error))));
+        BiFunction<Response, Throwable, Response> check =
+                (result, error) -> error == null ? accept(request, result) : recover(request, unwrap(error));
+        // The earlier filters continue on the thread that completes this stage.
+        FilterExecutor executor = connection.executor();
+        return lease.endAfter(executor == null ? response.handle(check) : response.handleAsync(check, executor));
     }
 
     private Response accept(Request request, Response result) {
