@@ -14,14 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a test that leaks a buffer. Netty's paranoid leak detection tracks every buffer, but only logs a leak, and only after
+ * Fails a test class that leaks a buffer. Netty's paranoid leak detection tracks every buffer, but only logs a leak, and only after
  * a garbage collection. Every test class must use this extension, because it has to load before Netty's buffers do.
  */
-final class LeakCheck implements AfterEachCallback {
+final class LeakCheck implements AfterEachCallback, AfterAllCallback {
 
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 
@@ -48,6 +49,11 @@ final class LeakCheck implements AfterEachCallback {
                 }
             }
         }
+    }
+
+    /** Collects once per class, because the collections take longer than most tests. A leak's report names its test. */
+    @Override
+    public void afterAll(ExtensionContext context) throws InterruptedException {
         assertEquals(List.of(), collectLeaks());
     }
 
