@@ -15,6 +15,14 @@ public interface Codec {
      */
     InputStream decompress(byte[] bytes, int offset, int length) throws IOException;
 
+    /**
+     * Decompresses for a caller that stops reading after {@code maxBytes}. A format whose blocks can have any size throws
+     * {@link SizeLimitException} instead of allocating a larger block.
+     */
+    default InputStream decompress(byte[] bytes, int offset, int length, int maxBytes) throws IOException {
+        return decompress(bytes, offset, length);
+    }
+
     /** How many bytes that many become at most, what a library needs for its work included. */
     long maxCompressedSize(int length);
 

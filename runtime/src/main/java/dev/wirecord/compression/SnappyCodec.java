@@ -28,8 +28,13 @@ final class SnappyCodec implements Codec {
 
     @Override
     public InputStream decompress(byte[] bytes, int offset, int length) throws IOException {
+        return decompress(bytes, offset, length, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public InputStream decompress(byte[] bytes, int offset, int length, int maxBytes) throws IOException {
         boolean framed = length >= HEADER_SIZE && BigEndian.getLong(bytes, offset) == MAGIC;
-        return new SnappyInput(bytes, offset, length, framed);
+        return new SnappyInput(bytes, offset, length, framed, maxBytes);
     }
 
     @Override

@@ -12,14 +12,16 @@ final class SnappyInput extends BlockInput {
     private static final int LONGEST_LENGTH = 5;
 
     private final boolean framed;
+    private final int maxBytes;
 
     // The block.
     private int at;
     private int length;
 
-    SnappyInput(byte[] bytes, int offset, int length, boolean framed) {
+    SnappyInput(byte[] bytes, int offset, int length, boolean framed, int maxBytes) {
         super(bytes, offset, length);
         this.framed = framed;
+        this.maxBytes = maxBytes;
     }
 
     @Override
@@ -61,6 +63,9 @@ final class SnappyInput extends BlockInput {
             if (bytes[at + i] >= 0) {
                 if (size > (long) length * HIGHEST_RATIO) {
                     throw new IOException("invalid uncompressed size " + size + " for a block of " + length + " bytes");
+                }
+                if (size > maxBytes) {
+                    throw new SizeLimitException(maxBytes);
                 }
                 return (int) size;
             }

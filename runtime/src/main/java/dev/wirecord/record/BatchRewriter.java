@@ -86,7 +86,7 @@ final class BatchRewriter {
         return builder;
     }
 
-    private static void verifyChecksums(RecordBatch batch) {
+    static void verifyChecksums(RecordBatch batch) {
         batch.requireValid();
         if (batch instanceof LegacyBatch wrapper && batch.compression() != Compression.NONE) {
             // Consumers verify the checksum of each inner message, which is lost in the conversion to magic 2.

@@ -1,5 +1,7 @@
 package dev.wirecord.record;
 
+import dev.wirecord.compression.SizeLimitException;
+import dev.wirecord.error.CorruptBatchException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -34,7 +36,8 @@ final class InflatedInput {
     /** Begins to decompress a part of the batch's bytes. */
     static InflatedInput open(RecordBatch batch, Compression compression, int from, int length) {
         try {
-            InputStream in = compression.codec(batch.magic()).decompress(batch.array(), from, length);
+            int max = batch.budget.maxBytesOfBatch(length);
+            InputStream in = compression.codec(batch.magic()).decompress(batch.array(), from, length, max);
             return new InflatedInput(in, batch, length);
         } catch (IOException e) {
             throw batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);
@@ -112,9 +115,9 @@ final class InflatedInput {
             return -1;
         }
         // One byte more than allowed is asked for, to see whether it is there.
-        int read = in.read(target, at, Math.min(target.length - at, max - total + 1));
+        int read = in.read(target, at, (int) Math.min(target.length - at, max - total + 1L));
         if (read > max - total) {
-            throw new IOException("decompressed size exceeds the limit of " + max + " bytes");
+            throw new SizeLimitException(max);
         }
         total += Math.max(read, 0);
         if (!batch.budget.spend(batch, total)) {
@@ -130,7 +133,9 @@ final class InflatedInput {
         try {
             return input.readAll();
         } catch (IOException e) {
-            throw batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);
+            CorruptBatchException corrupt = batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);
+            corrupt.initCause(e);
+            throw corrupt;
         } finally {
             input.close();
         }
@@ -142,7 +147,7 @@ final class InflatedInput {
         for (int read = 0; read >= 0; read = read(buffer, filled)) {
             filled += read;
             if (filled == buffer.length) {
-                buffer = Arrays.copyOf(buffer, (int) Math.min(Integer.MAX_VALUE, 2L * filled));
+                buffer = Arrays.copyOf(buffer, (int) Math.min(Integer.MAX_VALUE, Math.min(max + 1L, 2L * filled)));
             }
         }
         return Arrays.copyOf(buffer, filled);

@@ -14,6 +14,8 @@ import java.util.Objects;
  */
 public final class Record {
 
+    private static final int HEADER_CAPACITY = 256;
+
     // Offset and sequence are computed, and headers begin where the value ends: 48 bytes an object instead of 64.
     private final RecordBatch batch;
     private final byte[] bytes;
@@ -124,7 +126,8 @@ public final class Record {
     }
 
     private Record copy(ByteBuffer key, ByteBuffer value, List<RecordHeader> headers) {
-        ByteWriter out = new ByteWriter();
+        // Sized up front, because growing would allocate several times the size of a large value.
+        ByteWriter out = new ByteWriter(Math.max(lengthOf(key), 0) + Math.max(lengthOf(value), 0) + HEADER_CAPACITY);
         out.writeRaw(key);
         int keyEnd = out.position();
         out.writeRaw(value);

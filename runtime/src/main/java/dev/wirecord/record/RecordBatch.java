@@ -5,6 +5,7 @@ import dev.wirecord.io.BigEndian;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -178,6 +179,22 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
      * @throws dev.wirecord.error.MissingLibraryException when they are compressed and the library is missing
      */
     public abstract ByteBuffer decompressed();
+
+    /**
+     * Verifies the checksums and returns this batch without compression, unless that is larger than a limit. To limit a
+     * whole request, subtract the {@link #sizeInBytes} of each result from what the next batch may use. A compressed batch
+     * of magic 0 or 1 becomes one of magic 2.
+     *
+     * @param maxBytes the maximum size of the result; it replaces the {@link DecompressionLimits} of the records
+     * @return empty as soon as decompression exceeds {@code maxBytes}
+     * @throws IllegalArgumentException if {@code maxBytes} is negative
+     * @throws CorruptBatchException if a checksum, the header or the compressed data is invalid
+     * @throws dev.wirecord.error.InvalidValueException if messages of magic 0 or 1 cannot be converted
+     * @throws dev.wirecord.error.MissingLibraryException if the library for the compression is missing
+     */
+    public final Optional<RecordBatch> withoutCompression(int maxBytes) {
+        return BatchDecompressor.decompress(this, maxBytes);
+    }
 
     /**
      * Returns the records as objects, which stay valid.

@@ -18,16 +18,46 @@ import dev.wirecord.error.CorruptBatchException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xerial.snappy.Snappy;
 
 /** Bombs, and lengths that claim more than there is. */
 class DecompressionLimitsTest {
+
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void withoutCompressionStopsAtTheCallersLimit(Compression compression) {
+        RecordBatch batch = zeros(compression, 100_000).iterator().next();
+        RecordBatch expected = zeros(Compression.NONE, 100_000).iterator().next();
+
+        assertEquals(
+                expected.buffer(),
+                batch.withoutCompression(expected.sizeInBytes()).orElseThrow().buffer());
+        assertEquals(Optional.empty(), batch.withoutCompression(expected.sizeInBytes() - 1));
+        assertEquals(Optional.empty(), batch.withoutCompression(0));
+    }
+
+    @Test
+    void withoutCompressionTellsCorruptFromLarge() {
+        RecordBatch truncated = Batches.only(batch(Compression.GZIP, 1, Arrays.copyOf(gzip(RECORD), 15)));
+
+        assertThrows(CorruptBatchException.class, () -> truncated.withoutCompression(MIB));
+    }
+
+    @Test
+    void aSnappyBlockAboveTheLimitIsNotAllocated() throws IOException {
+        RecordBatch bomb = Batches.only(batch(Compression.SNAPPY, 1, Snappy.compress(new byte[8 * MIB])));
+
+        Allocation.assertBelow(MIB, () -> assertEquals(Optional.empty(), bomb.withoutCompression(MIB)));
+    }
 
     @Test
     void zstdFramesThatClaimMuchCostNothing() {
