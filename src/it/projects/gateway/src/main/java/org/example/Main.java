@@ -18,7 +18,7 @@ public final class Main {
 
     /** Returns the filters. The first two see the names that tenants use, because the prefix comes after them. */
     static List<Filter> filters() {
-        List<Filter> filters = new ArrayList<>(List.of(DenyTopicFilter.of("audit"), new MaskFilter("payments")));
+        List<Filter> filters = new ArrayList<>(List.of(DenyTopicFilter.of("audit"), MaskFilter.of("payments")));
         filters.addAll(TenantFilter.of(TenantFilter::fromCertificate));
         return filters;
     }

@@ -4,6 +4,7 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.entity.PartialRejection;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Intercepts the requests of every API, and their responses.
@@ -46,6 +47,22 @@ public interface Filter {
      */
     static Filter authorize(EntityPolicy policy) {
         return new AuthorizingFilter(policy);
+    }
+
+    /**
+     * Creates a filter that validates or changes the records of some topics. It resolves topic ids, and fails single
+     * partitions; a record that the mapper has not returned never passes.
+     *
+     * <pre>{@code
+     * Filter encryption = Filter.records("payments"::equals, this::encrypt, this::decrypt);
+     * }</pre>
+     *
+     * @param topics selects topics by name; the records of other topics are neither decoded nor copied
+     * @param onProduce gets the records of Produce requests, unless it is {@link RecordMapper#unchanged()}
+     * @param onFetch gets the records of Fetch and ShareFetch responses, unless it is {@link RecordMapper#unchanged()}
+     */
+    static RecordFilter records(Predicate<? super String> topics, RecordMapper onProduce, RecordMapper onFetch) {
+        return new RecordFilter(topics, onProduce, onFetch, RecordFilter.DEFAULT_MAX_BYTES);
     }
 
     /**

@@ -13,10 +13,12 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -36,6 +38,9 @@ public final class FilterConnection implements AutoCloseable {
 
     /** One for each filter, because a later filter can rename topics. */
     private final List<TopicNames> topicNames;
+
+    /** By the index of a record filter, which can be created anew for each request. */
+    private final Map<Integer, ShareSession> shareSessions = new ConcurrentHashMap<>();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
     private final ClientConnection client = new ClientConnection();
@@ -194,6 +199,10 @@ public final class FilterConnection implements AutoCloseable {
 
     TopicNames topicNames(int filter) {
         return topicNames.get(filter);
+    }
+
+    ShareSession shareSession(int filter) {
+        return shareSessions.computeIfAbsent(filter, index -> new ShareSession());
     }
 
     /** Returns a negative correlation id, because clients count upwards from 0. */

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /** The context that one filter gets with one request. */
 final class StepContext implements FilterContext {
@@ -40,6 +41,17 @@ final class StepContext implements FilterContext {
         }
         throw new IllegalArgumentException("context must be the one that the filter chain passed, but was a "
                 + context.getClass().getName());
+    }
+
+    ShareSession shareSession() {
+        return connection.shareSession(step.index());
+    }
+
+    /** Completes after a backoff, which is shortened if it would use up the filter timeout. */
+    <T> CompletionStage<T> delay(T result, long millis) {
+        long nanos = Math.min(
+                TimeUnit.MILLISECONDS.toNanos(millis), connection.watchdog().timeoutNanos() / 2);
+        return new CompletableFuture<T>().completeOnTimeout(result, nanos, TimeUnit.NANOSECONDS);
     }
 
     ClientConnection client() {

@@ -1,0 +1,60 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.KafkaError;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reason why a record or a whole batch does not pass a record filter.
+ *
+ * @param error what a producer gets; consumers accept fewer errors
+ * @param message the text for the client
+ * @param index the record's index in its batch, or -1 for the whole batch
+ * @param offset the record's offset, or -1 for the whole batch
+ * @param cause an exception that only the log may show
+ */
+record RecordFailure(
+        KafkaError error,
+        String message,
+        int index,
+        long offset,
+        @Nullable Exception cause) {
+
+    /** Nothing is wrong with the batch, but earlier ones have used up the limit. Every producer retries this error. */
+    static final RecordFailure DEFERRED =
+            ofBatch(KafkaError.REQUEST_TIMED_OUT, "the request exceeds the record filter's limit; retry this batch");
+
+    static final RecordFailure UNRESOLVED =
+            ofBatch(KafkaError.UNKNOWN_TOPIC_ID, "the record filter cannot resolve the topic id");
+
+    static RecordFailure ofBatch(KafkaError error, String message) {
+        return new RecordFailure(error, message, -1, -1, null);
+    }
+
+    boolean isOfBatch() {
+        return index < 0;
+    }
+
+    boolean isDeferral() {
+        return equals(DEFERRED);
+    }
+
+    /**
+     * Returns the error for a consumer. With CORRUPT_MESSAGE, poll throws a KafkaException that names the partition. It would
+     * retry UNKNOWN_SERVER_ERROR silently, and the other errors make it throw IllegalStateException and lose polled records.
+     */
+    KafkaError fetchError() {
+        return equals(UNRESOLVED) ? error : KafkaError.CORRUPT_MESSAGE;
+    }
+
+    String describe() {
+        return isOfBatch() ? message : "offset " + offset + ": " + message;
+    }
+
+    void log(String action, String topic, int partition) {
+        // A Produce request can have any text as its topic name.
+        RecordLog.warn(
+                () -> "A record filter failed to " + action + " " + topic.replaceAll("[^\\w.-]", "?") + "-" + partition
+                        + ": " + describe().replaceAll("\\p{Cc}", "?"),
+                cause);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.entity.Entity;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * The filter that {@link Filter#records} creates. Immutable and thread-safe. It is cheap to create, so another filter can create
+ * one for each request, such as after an asynchronous key lookup.
+ */
+public final class RecordFilter implements Filter {
+
+    static final int DEFAULT_MAX_BYTES = 16 * 1024 * 1024;
+    static final RecordMapper UNCHANGED = (topic, record, context) -> record;
+
+    private final Predicate<? super String> topics;
+    private final RecordMapper onProduce;
+    private final RecordMapper onFetch;
+    private final int maxBytes;
+
+    RecordFilter(Predicate<? super String> topics, RecordMapper onProduce, RecordMapper onFetch, int maxBytes) {
+        this.topics = Objects.requireNonNull(topics, "topics");
+        this.onProduce = Objects.requireNonNull(onProduce, "onProduce");
+        this.onFetch = Objects.requireNonNull(onFetch, "onFetch");
+        this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Returns this filter with another limit on the uncompressed size of the batches that it reads or builds for one request
+     * or response. The default is 16 MiB. Batches beyond the limit are left for the client's retry or next fetch; a batch that
+     * exceeds it alone fails its partition.
+     *
+     * @throws IllegalArgumentException if the limit is not positive
+     */
+    public RecordFilter withMaxUncompressedBytes(int maxUncompressedBytes) {
+        if (maxUncompressedBytes <= 0) {
+            throw new IllegalArgumentException(
+                    "maxUncompressedBytes must be positive, but was " + maxUncompressedBytes);
+        }
+        return new RecordFilter(topics, onProduce, onFetch, maxUncompressedBytes);
+    }
+
+    @Override
+    public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
+        int api = request.apiKey();
+        if (api == ApiKeys.PRODUCE && !onProduce.equals(UNCHANGED)) {
+            return select(request.entities(), context)
+                    .thenCompose(selected -> selected.isEmpty()
+                            ? next.send(request)
+                            : new ProduceMapping(selected, batches(onProduce, context)).send(request, next));
+        }
+        if (api == ApiKeys.FETCH && !onFetch.equals(UNCHANGED)) {
+            return fetch(
+                    request,
+                    context,
+                    next,
+                    (selected, response) -> new FetchMapping(request, selected, batches(onFetch, context))
+                            .apply(response, StepContext.of(context)));
+        }
+        if (api == ApiKeys.SHARE_FETCH && !onFetch.equals(UNCHANGED)) {
+            StepContext step = StepContext.of(context);
+            return fetch(
+                    step.shareSession().amend(request),
+                    context,
+                    next,
+                    (selected, response) ->
+                            new ShareFetchMapping(request, selected, batches(onFetch, context)).apply(response, step));
+        }
+        return next.send(request);
+    }
+
+    /** Selects by the topics of the response, because a request in a session names only what has changed. */
+    private CompletionStage<Response> fetch(
+            Request request,
+            FilterContext context,
+            Next next,
+            BiFunction<SelectedTopics, Response, CompletionStage<Response>> mapping) {
+        return next.send(request)
+                .thenCompose(response -> select(response.entities(), context)
+                        .thenCompose(selected -> selected.isEmpty()
+                                ? CompletableFuture.completedFuture(response)
+                                : mapping.apply(selected, response)));
+    }
+
+    private CompletionStage<SelectedTopics> select(List<Entity> entities, FilterContext context) {
+        return SelectedTopics.resolve(entities, topics, context);
+    }
+
+    private BatchMapper batches(RecordMapper mapper, FilterContext context) {
+        return new BatchMapper(mapper, context, maxBytes);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.net.rule.RequestContext;
+import dev.wirecord.record.Record;
+
+/** Validates or changes one record for {@link Filter#records}. It must be thread-safe, and must not block. */
+@FunctionalInterface
+public interface RecordMapper {
+
+    /**
+     * Returns the record itself, or a copy from {@link Record#withKey}, {@link Record#withValue} or {@link
+     * Record#withHeaders}. It also gets tombstones, whose value is null, but no control records. Clients retry, so it can get
+     * the same record several times.
+     *
+     * @param topic the topic's name, also if the request has only its id
+     * @param record valid until the method returns; its {@link Record#batch() batch} is already decompressed
+     * @throws RecordRejectedException to reject the record with a message for the client
+     * @throws Exception to reject the record without a message; the exception is logged
+     */
+    Record map(String topic, Record record, RequestContext context) throws Exception;
+
+    /** Returns the mapper for a direction that needs none. The filter does not read the records of that direction. */
+    static RecordMapper unchanged() {
+        return RecordFilter.UNCHANGED;
+    }
+}

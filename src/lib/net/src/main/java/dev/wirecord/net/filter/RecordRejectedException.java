@@ -1,0 +1,17 @@
+package dev.wirecord.net.filter;
+
+import java.util.Objects;
+
+/**
+ * Thrown by a {@link RecordMapper} to reject a record. Its message is sent to the client, so it must contain nothing that the
+ * client may not see. It has no stack trace, because invalid records are expected.
+ */
+public final class RecordRejectedException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /** Creates a rejection. The client gets the first 500 characters of the message. */
+    public RecordRejectedException(String message) {
+        super(Objects.requireNonNull(message, "message"), null, false, false);
+    }
+}

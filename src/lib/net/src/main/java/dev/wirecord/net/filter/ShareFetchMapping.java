@@ -1,0 +1,221 @@
+package dev.wirecord.net.filter;
+
+import static dev.wirecord.type.Changes.each;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.CorruptBatchException;
+import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.kafka.ShareFetchResponse;
+import dev.wirecord.kafka.ShareFetchResponse.AcquiredRecords;
+import dev.wirecord.kafka.ShareFetchResponse.PartitionData;
+import dev.wirecord.kafka.ShareFetchResponse.ShareFetchableTopicResponse;
+import dev.wirecord.kafka.ShareFetchResponseBuilder;
+import dev.wirecord.record.RecordBatch;
+import dev.wirecord.record.Records;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the records of one ShareFetch response. A record that does not pass is also removed from the acquired offsets, because
+ * a consumer acknowledges an acquired offset without a record as a gap, and the broker then never delivers it again.
+ */
+final class ShareFetchMapping {
+
+    private final Request request;
+    private final SelectedTopics selected;
+    private final BatchMapper batches;
+    private final IdentityHashMap<PartitionData, PartitionData> mapped = new IdentityHashMap<>();
+    private final Map<UUID, Map<Integer, List<AcquiredRecords>>> releases = new HashMap<>();
+
+    private boolean hasFailure;
+    private int passedBytes;
+
+    ShareFetchMapping(Request request, SelectedTopics selected, BatchMapper batches) {
+        this.request = request;
+        this.selected = selected;
+        this.batches = batches;
+    }
+
+    CompletionStage<Response> apply(Response response, StepContext context) {
+        Request plain = request.with(Codecs.CATALOG);
+        ResponseFrame<?> frame = response.with(plain).decode();
+        ShareFetchResponse body = (ShareFetchResponse) frame.body();
+        FetchedBatches.runInTurn(tasks(body));
+        context.shareSession().adjustMaxBytes(batches.usage(), passedBytes);
+        if (mapped.isEmpty()) {
+            return CompletableFuture.completedFuture(response);
+        }
+        ShareFetchResponse result = withMapped(body);
+        Response changed = Response.encode(plain, frame.header(), result).with(request);
+        if (releases.isEmpty() && !hasFailure) {
+            return CompletableFuture.completedFuture(changed);
+        }
+        ShareFetchRequest fetch = (ShareFetchRequest) plain.body();
+        context.shareSession().releaseLater(fetch, releases, body.acquisitionLockTimeoutMs());
+        return hasFailure && !hasRecords(result)
+                ? context.delay(changed, Math.min(fetch.maxWaitMs(), FetchedBatches.MAX_BACKOFF_MS))
+                : CompletableFuture.completedFuture(changed);
+    }
+
+    private List<Runnable> tasks(ShareFetchResponse body) {
+        List<Runnable> tasks = new ArrayList<>();
+        for (ShareFetchableTopicResponse topic : body.responses()) {
+            if (selected.contains("", topic.topicId())) {
+                for (PartitionData partition : topic.partitions()) {
+                    Records records = partition.records();
+                    if (records != null && !records.isEmpty()) {
+                        tasks.add(() -> new Partition(topic.topicId(), partition, records).map());
+                    }
+                }
+            }
+        }
+        return tasks;
+    }
+
+    private ShareFetchResponse withMapped(ShareFetchResponse body) {
+        return ShareFetchResponseBuilder.from(body)
+                .responses(each(
+                        body.responses(),
+                        topic -> ShareFetchResponseBuilder.change(topic)
+                                .partitions(each(
+                                        topic.partitions(), partition -> mapped.getOrDefault(partition, partition)))
+                                .build()))
+                .build();
+    }
+
+    private static boolean hasRecords(ShareFetchResponse body) {
+        return body.responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> !partition.acquiredRecords().isEmpty());
+    }
+
+    /** The mapping of one partition. */
+    private final class Partition {
+
+        private final UUID topicId;
+        private final PartitionData data;
+        private final Records records;
+        private final AcquiredOffsets acquired;
+        private final FetchedBatches passed;
+
+        private @Nullable RecordFailure firstFailure;
+        private boolean failedOnRedelivery;
+
+        Partition(UUID topicId, PartitionData data, Records records) {
+            this.topicId = topicId;
+            this.data = data;
+            this.records = records;
+            this.acquired = new AcquiredOffsets(data.acquiredRecords());
+            this.passed = new FetchedBatches(records);
+        }
+
+        void map() {
+            String topic = selected.nameOf("", topicId);
+            if (topic == null) {
+                withhold(0, Long.MAX_VALUE, RecordFailure.UNRESOLVED);
+            } else {
+                mapBatches(topic);
+            }
+            RecordFailure failure = firstFailure;
+            if (failure != null && topic != null) {
+                failure.log("fetch from", topic, data.partitionIndex());
+            }
+            if (failure != null && reportsFailure()) {
+                fail(failure);
+            } else if (!passed.isOriginal()) {
+                mapped.put(
+                        data,
+                        ShareFetchResponseBuilder.change(data)
+                                .records(passed.toRecords())
+                                .acquiredRecords(acquired.toList())
+                                .build());
+            }
+        }
+
+        private void mapBatches(String topic) {
+            long next = 0;
+            try {
+                for (RecordBatch batch : records) {
+                    if (acquired.containsAny(next, batch.lastOffset())) {
+                        mapBatch(topic, batch, next);
+                    } else {
+                        passed.skip();
+                    }
+                    next = batch.lastOffset() + 1;
+                }
+                if (records.partialBytes() > 0) {
+                    withhold(next, Long.MAX_VALUE, RecordFailure.DEFERRED);
+                }
+            } catch (CorruptBatchException e) {
+                withhold(next, Long.MAX_VALUE, RecordFailure.ofBatch(KafkaError.CORRUPT_MESSAGE, e.reason()));
+            }
+        }
+
+        private void mapBatch(String topic, RecordBatch batch, long firstOffset) {
+            BatchMapper.Result result =
+                    batches.map(topic, batch, offset -> acquired.containsAny(offset, offset), false);
+            passed.add(result);
+            if (result.lastOffset() == batch.lastOffset()) {
+                passedBytes += batch.sizeInBytes();
+            }
+            for (RecordFailure failure : result.failures()) {
+                if (failure.isOfBatch()) {
+                    withhold(Math.max(firstOffset, result.lastOffset() + 1), batch.lastOffset(), failure);
+                } else {
+                    withhold(failure.offset(), failure.offset(), failure);
+                }
+            }
+        }
+
+        private void withhold(long first, long last, RecordFailure reason) {
+            // The fault is the gateway's and hits every record. Waiting for their locks to expire keeps a whole topic
+            // from
+            // reaching its delivery limit within seconds.
+            boolean isOutage = reason.error() == KafkaError.UNKNOWN_TOPIC_ID
+                    || reason.error() == KafkaError.UNSUPPORTED_COMPRESSION_TYPE;
+            for (AcquiredRecords range : acquired.remove(first, last)) {
+                boolean isRedelivery = range.deliveryCount() > 1;
+                if (!reason.isDeferral()) {
+                    firstFailure = firstFailure == null ? reason : firstFailure;
+                    failedOnRedelivery |= isRedelivery;
+                }
+                if (!isOutage || !isRedelivery) {
+                    releases.computeIfAbsent(topicId, id -> new HashMap<>())
+                            .computeIfAbsent(data.partitionIndex(), index -> new ArrayList<>())
+                            .add(range);
+                }
+            }
+        }
+
+        /**
+         * Decides between the error and the records that passed, since a consumer ignores records beside an error. On a busy
+         * partition a failed record never comes alone, so its redelivery displaces new records, which lose one attempt at most.
+         */
+        private boolean reportsFailure() {
+            List<AcquiredRecords> healthy = acquired.toList();
+            return healthy.isEmpty()
+                    || (failedOnRedelivery && healthy.stream().allMatch(range -> range.deliveryCount() == 1));
+        }
+
+        private void fail(RecordFailure failure) {
+            hasFailure = true;
+            withhold(0, Long.MAX_VALUE, RecordFailure.DEFERRED);
+            mapped.put(
+                    data,
+                    ShareFetchResponseBuilder.change(data)
+                            .errorCode(failure.fetchError().code())
+                            .errorMessage(failure.describe())
+                            .records(Records.EMPTY)
+                            .acquiredRecords(List.of())
+                            .build());
+        }
+    }
+}
