@@ -1,4 +1,6 @@
 /** A client, server, proxy and mock broker for the Kafka protocol. */
+// javac warns about the target of a qualified export, which is built later.
+@SuppressWarnings("module")
 module dev.wirecord.net {
     requires com.ongres.scram.client;
     requires static dev.wirecord.annotation;
@@ -10,6 +12,8 @@ module dev.wirecord.net {
     exports dev.wirecord.net;
     exports dev.wirecord.net.capture;
     exports dev.wirecord.net.filter;
+    exports dev.wirecord.net.internal.limits to
+            dev.wirecord.netty;
     exports dev.wirecord.net.rule;
     exports dev.wirecord.net.sasl;
 }

@@ -192,6 +192,28 @@ class FiltersTest {
         }
     }
 
+    @Test
+    void aProxyHoldsOneResponseThatCanBeLarge() throws Exception {
+        AtomicInteger held = new AtomicInteger();
+        AtomicInteger mostHeld = new AtomicInteger();
+        Filter holding = (request, context, next) -> {
+            mostHeld.accumulateAndGet(held.incrementAndGet(), Math::max);
+            // The response to its own request comes after those of all requests that have been forwarded.
+            return next.send(request)
+                    .thenCompose(response -> context.send(heartbeat(1), 4).thenApply(own -> response))
+                    .whenComplete((response, error) -> held.decrementAndGet());
+        };
+        try (ScriptedBroker proxy = start(Kind.PROXY, holding, PASS);
+                RawClient client = new RawClient(proxy.address())) {
+            client.repeat(50, 12, new MetadataRequestBuilder().build()).send();
+
+            for (int id = 1; id <= 50; id++) {
+                assertEquals(id, client.readCorrelationId());
+            }
+            assertEquals(1, mostHeld.get());
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void unknownAndMalformedRequestsCloseTheConnectionAfterEarlierResponses(Kind kind) throws Exception {

@@ -21,22 +21,26 @@ import org.jspecify.annotations.Nullable;
 final class ClientCall {
 
     private final ByteBuf frame;
+    private final InFlightLimits.Usage usage;
     private final long startNanos = System.nanoTime();
     private final List<ByteBuf> responses = new ArrayList<>(1);
     private final AtomicInteger references = new AtomicInteger(1);
 
     private @Nullable Response response;
+    private boolean isComplete;
     private Outcome outcome = Outcome.DISCONNECTED;
-
-    /** What {@link InFlightLimits} has counted for this call. */
-    long countedBytes;
-
-    int holds;
 
     /** Takes ownership of the frame. The call starts with one reference. */
     ClientCall(ByteBuf frame) {
         this.frame = frame;
-        this.countedBytes = frame.readableBytes();
+        // The filter chain rejects a frame that is too short.
+        boolean hasApiKey = frame.readableBytes() >= Integer.BYTES + Short.BYTES;
+        int apiKey = hasApiKey ? frame.getShort(frame.readerIndex() + Integer.BYTES) : -1;
+        this.usage = new InFlightLimits.Usage(apiKey, frame.readableBytes());
+    }
+
+    InFlightLimits.Usage usage() {
+        return usage;
     }
 
     ByteBuffer frame() {
@@ -62,11 +66,21 @@ final class ClientCall {
     void complete(Response result, Outcome how) {
         response = result;
         outcome = how;
+        isComplete = true;
+    }
+
+    boolean isComplete() {
+        return isComplete;
     }
 
     /** Returns what the client gets, or null while the filters or the broker are at work. */
     @Nullable Response response() {
         return response;
+    }
+
+    /** Forgets the response, so that its parts on the heap are not kept while the client reads their copy. */
+    void clearResponse() {
+        response = null;
     }
 
     /** Returns the metrics of a call whose response was written, or that needed none. */

@@ -1,5 +1,6 @@
 package dev.wirecord.netty;
 
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 
 /** Pauses and resumes reading from a client. Its methods are called on the handler's executor. */
@@ -18,7 +19,11 @@ final class ClientReads {
     }
 
     void setEnabled(boolean enabled) {
-        ctx.channel().config().setAutoRead(enabled && !readsOnDemand);
+        ChannelConfig config = ctx.channel().config();
+        boolean autoRead = enabled && !readsOnDemand;
+        if (config.isAutoRead() != autoRead) { // Setting it is an atomic exchange.
+            config.setAutoRead(autoRead);
+        }
         if (enabled && readsOnDemand && !isReadRequested) {
             isReadRequested = true;
             ctx.read();

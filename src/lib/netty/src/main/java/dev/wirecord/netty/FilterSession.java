@@ -178,12 +178,17 @@ final class FilterSession {
     /** Does whatever the last tasks have made possible. */
     private void advance() {
         writeResponses();
+        if (upstream.deliver(started.peek())) {
+            advanceAgain();
+            return;
+        }
         if (previousForwarded
                 && !waiting.isEmpty()
-                && limits.hasRoom()
+                && limits.hasRoomFor(waiting.element().usage())
                 && ctx.channel().isWritable()) {
             start(waiting.remove());
-            return; // Starting submits tasks, after which this method runs again.
+            advanceAgain();
+            return;
         }
         reads.setEnabled(waiting.isEmpty());
         boolean drained = inputEnded && !closed && waiting.isEmpty() && started.isEmpty();
@@ -201,9 +206,14 @@ final class FilterSession {
         }
     }
 
+    /** Runs {@link #advance} after the tasks that are queued, even if there are none. */
+    private void advanceAgain() {
+        tasks.submit(() -> {});
+    }
+
     private void start(ClientCall call) {
         started.add(call);
-        limits.hold(call);
+        limits.start(call.usage());
         previousForwarded = false;
         FilterConnection filters = connector.get();
         if (connection == null) {
@@ -212,17 +222,30 @@ final class FilterSession {
         }
         FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
         call.retain();
-        var unused = filtered.released().thenRun(call::release);
-        unused = filtered.response()
-                .thenAccept(response -> tasks.submit(() -> {
-                    call.complete(response, filtered.outcome());
-                    if (response.closesConnection()) {
-                        discardInput();
-                    }
-                }));
+        limits.hold(call.usage());
+        var unused = filtered.response().thenAccept(response -> tasks.submit(() -> complete(call, filtered, response)));
         unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> previousForwarded = true));
-        // An asynchronous filter has submitted nothing yet.
-        tasks.submit(() -> {});
+        unused = filtered.released().thenRun(() -> {
+            call.release();
+            drop(call);
+        });
+    }
+
+    /** Ends one hold on a call. It takes a task only if something may be waiting for that, as it is on the hot path. */
+    private void drop(ClientCall call) {
+        if (ctx.executor().inEventLoop() && waiting.isEmpty() && limits.hasRoomToFilterResponses()) {
+            limits.drop(call.usage());
+        } else {
+            tasks.submit(() -> limits.drop(call.usage()));
+        }
+    }
+
+    private void complete(ClientCall call, FilterCall filtered, Response response) {
+        call.complete(response, filtered.outcome());
+        limits.filtered(call.usage(), FrameBuffers.length(response.buffers()));
+        if (response.closesConnection()) {
+            discardInput();
+        }
     }
 
     private void writeResponses() {
@@ -237,11 +260,12 @@ final class FilterSession {
                 return;
             }
             started.remove();
-            limits.drop(call);
+            call.clearResponse();
             try {
                 if (response.hasBody()) {
                     writeResponse(call, response);
                 } else {
+                    limits.drop(call.usage());
                     report(() -> call.completed(0));
                 }
             } finally {
@@ -268,6 +292,8 @@ final class FilterSession {
         lastWrite = ctx.write(frame).addListener(written -> {
             report(() -> written.isSuccess() ? call.completed(size) : call.aborted());
             call.release();
+            // Not before, because even a short response can be a view of a long one.
+            drop(call);
             if (!written.isSuccess()) {
                 closeNow();
             }
@@ -307,6 +333,7 @@ final class FilterSession {
             connection.close();
         }
         endUpstream();
+        upstream.discardReceived();
         for (ClientCall call = started.poll(); call != null; call = started.poll()) {
             report(call::aborted);
             call.release();

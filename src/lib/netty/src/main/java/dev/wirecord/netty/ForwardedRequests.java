@@ -6,19 +6,27 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the requests that leave the last filter to the next handler, and matches its responses with them. */
 final class ForwardedRequests {
 
     private record Pending(ClientCall call, Request request, CompletableFuture<Response> response) {}
 
+    private record Received(Pending sent, Response response) {}
+
     private final ChannelHandlerContext ctx;
     private final SerialTasks tasks;
     private final InFlightLimits limits;
     private final Queue<Pending> pending = new ArrayDeque<>(2);
+
+    /** Responses that the filters have not got yet. */
+    private final Queue<Received> received = new ArrayDeque<>(2);
+
     private boolean needsReadComplete;
     private boolean closed;
 
@@ -64,18 +72,19 @@ final class ForwardedRequests {
             return FrameBuffers.copy(ctx.alloc(), segments);
         }
         call.retain();
-        limits.hold(call);
+        limits.hold(call.usage());
         return FrameBuffers.wrap(ctx.alloc(), segments, () -> {
             call.release();
             // Later, because this runs in the middle of another channel's flush.
-            tasks.submitLater(() -> limits.drop(call));
+            tasks.submitLater(() -> limits.drop(call.usage()));
         });
     }
 
     /**
-     * Gives a frame to the filters that wait for the oldest request's response, and takes ownership of it in any case.
+     * Gives a frame to the filters that wait for the oldest request's response, now or {@linkplain #deliver later}, and takes
+     * ownership of it in any case.
      *
-     * @throws RuntimeException if it is not that response
+     * @throws RuntimeException if it is not that response, or exceeds the limits
      */
     void receive(ByteBuf frame) {
         Pending oldest = pending.peek();
@@ -85,9 +94,45 @@ final class ForwardedRequests {
         }
         oldest.call().keep(frame);
         Response response = oldest.request().responseFrom(frame.nioBuffer());
+        limits.received(oldest.call().usage(), oldest.request().apiKey(), frame.readableBytes());
         pending.remove();
-        limits.addBytes(oldest.call(), frame.readableBytes());
-        oldest.response().complete(response);
+        if (received.isEmpty() && limits.hasRoomToFilterResponses()) {
+            oldest.response().complete(response);
+        } else {
+            received.add(new Received(oldest, response));
+        }
+    }
+
+    /**
+     * Gives one response to the filters, and returns false if there is none that they may have now. Once they have enlarged
+     * responses by as much as the limit, they get only those that let the next response be written or a call end.
+     *
+     * @param next the call whose response is written next
+     */
+    boolean deliver(@Nullable ClientCall next) {
+        if (received.isEmpty()) {
+            return false;
+        }
+        boolean hasRoom = limits.hasRoomToFilterResponses();
+        for (Iterator<Received> each = received.iterator(); each.hasNext(); ) {
+            Received candidate = each.next();
+            ClientCall call = candidate.sent().call();
+            if (hasRoom
+                    || call.isComplete()
+                    || (call.equals(next) && ctx.channel().isWritable())) {
+                each.remove();
+                candidate.sent().response().complete(candidate.response());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Ends the requests whose responses the filters have not got with {@link Response#disconnect()}. */
+    void discardReceived() {
+        for (Received next = received.poll(); next != null; next = received.poll()) {
+            next.sent().response().complete(Response.disconnect());
+        }
     }
 
     /** Tells the next handler to flush what it was given, also if that was outside a read. */

@@ -16,7 +16,7 @@ final class FrameBuffers {
 
     /** Returns whether {@link #copy} is cheaper than {@link #wrap}. */
     static boolean isSmall(ByteBuffer[] segments) {
-        return length(segments, 0, segments.length) <= SMALL_FRAME_BYTES;
+        return length(segments) <= SMALL_FRAME_BYTES;
     }
 
     /** Copies the segments into one direct buffer, and leaves their positions unchanged. */
@@ -59,6 +59,10 @@ final class FrameBuffers {
             copy.writeBytes(segments[i].duplicate());
         }
         return copy;
+    }
+
+    static int length(ByteBuffer[] segments) {
+        return length(segments, 0, segments.length);
     }
 
     private static int length(ByteBuffer[] segments, int start, int end) {

@@ -203,7 +203,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         private final FilterChain chain;
         private OptionalInt brokerId = OptionalInt.empty();
         private int maxInFlightRequests = 128;
-        private long maxInFlightBytes = 8 << 20;
+        private long maxInFlightBytes = InFlightLimits.DEFAULT_BYTES;
         private @Nullable Consumer<? super RequestMetrics> listener;
 
         private Builder(FilterChain chain) {
@@ -218,7 +218,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
         /**
          * Sets how many requests of a connection may be in flight; 128 by default. A request is in flight until its response
-         * has been written to the channel or, with {@code acks=0}, until the next handler has released its frame.
+         * has been written to the socket or, with {@code acks=0}, until the next handler has released its frame.
          *
          * @throws IllegalArgumentException if the count is not positive
          */
@@ -231,6 +231,10 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         /**
          * Sets the size of the in-flight requests and their responses at which no further request starts; 8 MiB by default. A
          * single frame may be larger.
+         *
+         * <p>A request whose response can be large, such as Fetch or Metadata, also reserves 8 MiB until that response has
+         * left the filters. The reservation delays only other such requests, so by default these run one at a time, as they
+         * do on a broker.
          *
          * @throws IllegalArgumentException if the size is not positive
          */

@@ -4,6 +4,7 @@ import dev.wirecord.conversation.Conversation;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.limits.ResponseSizes;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
@@ -237,6 +238,17 @@ public final class ClientSocket {
     /** Lets the calling thread, which serves only this connection, write the responses that it completes. */
     public void adoptCurrentThread() {
         responder.adoptCurrentThread();
+    }
+
+    /**
+     * Waits until a proxy may forward a request. With filters, its responses are read whether or not the client reads, so only
+     * one that {@linkplain ResponseSizes#canBeLarge can be large} may be outstanding.
+     */
+    public void awaitRoomForResponse(PipelineRequest request) {
+        if (dispatcher.filters().isPresent()
+                && ResponseSizes.canBeLarge(request.id().apiKey())) {
+            queue.awaitEarlierLargeResponses(request);
+        }
     }
 
     /** Waits until the response to a request has been written, and returns false if no more responses are sent. */

@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The pipeline stage that runs the user's filters. It adapts their non-blocking chain to the blocking stages after it. */
 public final class FilterStage implements Handler {
 
-    /**
-     * A filter can wait for a response that comes after those of all forwarded requests, so these cannot be left in the broker's
-     * socket as back pressure. Only their number limits their memory. Java clients have 5 requests in flight.
-     */
+    /** Limits the responses that wait behind the one that a filter needs. Java clients have 5 requests in flight. */
     static final int MAX_IN_FLIGHT_REQUESTS = 16;
 
     private final Dispatcher dispatcher;

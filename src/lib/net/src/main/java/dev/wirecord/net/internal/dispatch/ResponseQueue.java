@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.limits.ResponseSizes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,6 +135,17 @@ final class ResponseQueue {
         return Monitors.await(
                         this, () -> isDiscarding ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
                 && !isDiscarding;
+    }
+
+    /** Waits until no earlier request has an unsent response that can be large, or no more responses are sent. */
+    synchronized void awaitEarlierLargeResponses(PipelineRequest request) {
+        Monitors.await(
+                this,
+                () -> isDiscarding
+                        || due.keySet().stream()
+                                .noneMatch(other -> !other.equals(request)
+                                        && ResponseSizes.canBeLarge(other.id().apiKey())),
+                Long.MAX_VALUE);
     }
 
     /** Waits until nothing is left to send, and returns false if no response was sent for the length of the timeout. */

@@ -61,6 +61,7 @@ final class ProxyConnection implements Handler {
         request.session().filters().ifPresent(connection -> connection.setBrokerHost(broker.host()));
         request.session().pause(port.delay());
         request.session().setBusy(false);
+        client.awaitRoomForResponse(request);
         port.awaitNotSilent();
         request.session().setBusy(true);
         return versions.accepts(request)
