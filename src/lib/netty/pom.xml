@@ -37,6 +37,12 @@
       <artifactId>kafka-clients</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The manual's gateway recipes have annotated records. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-processor</artifactId>
+      <type>pom</type>
+    </dependency>
   </dependencies>
 
   <build>
@@ -48,6 +54,13 @@
             <id>default-testCompile</id>
             <configuration>
               <useModulePath>false</useModulePath>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>dev.wirecord</groupId>
+                  <artifactId>wirecord-processor</artifactId>
+                  <version>${project.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>

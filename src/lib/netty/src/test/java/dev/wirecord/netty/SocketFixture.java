@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -13,6 +15,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
@@ -56,6 +60,29 @@ abstract class SocketFixture {
                 .syncUninterruptibly()
                 .channel()
                 .localAddress();
+    }
+
+    /** Starts a gateway for one broker, and returns its address. A second one behind it keeps clients from the broker. */
+    String relay(FilterChain chain, String broker) {
+        CompletableFuture<InetSocketAddress> front = new CompletableFuture<>();
+        Filter addresses = (request, context, next) -> next.send(request)
+                .thenApply(response -> response.withBrokerAddresses(address ->
+                        address.at(front.join().getHostString(), front.join().getPort())));
+        front.complete(relay(chain, relay(FilterChain.of(addresses), socketAddress(broker))));
+        return front.join().getHostString() + ":" + front.join().getPort();
+    }
+
+    private InetSocketAddress relay(FilterChain chain, InetSocketAddress upstream) {
+        return listen(client -> client.pipeline()
+                .addLast(
+                        new KafkaFrameDecoder(),
+                        KafkaFilterHandler.builder(chain).build(),
+                        new KafkaRelay(upstream)));
+    }
+
+    static InetSocketAddress socketAddress(String address) {
+        URI uri = URI.create("kafka://" + address);
+        return new InetSocketAddress(uri.getHost(), uri.getPort());
     }
 
     static Socket connect(InetSocketAddress server) throws IOException {

@@ -3,6 +3,7 @@ package dev.wirecord.net.filter;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.entity.PartialRejection;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -38,6 +39,28 @@ public interface Filter {
     /** Creates a filter for one API whose request record does not name its response. */
     static <Q, R> Filter of(Class<Q> requestType, Class<R> responseType, TypedFilter<Q, R> filter) {
         return new TypedAdapter<>(requestType, responseType, filter);
+    }
+
+    /**
+     * Creates a filter that serves a custom API beside Kafka's. It responds to the API's requests itself, and advertises the
+     * versions of its codecs in ApiVersions responses, in place of any that the broker has for that API key.
+     *
+     * <pre>{@code
+     * Filter.serve(QuotaRequest.class, (request, context) -> quotas.lookUp(request.topic()).thenApply(QuotaResponse::new));
+     * }</pre>
+     *
+     * @param handler must be thread-safe and must not block. The connection's next request waits for its stage
+     * @throws IllegalArgumentException if the request is a record of Kafka's catalog
+     */
+    static <Q extends KafkaRequest<R>, R> Filter serve(
+            Class<Q> requestType, BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
+        return new ServedApi<>(requestType, Object.class, handler);
+    }
+
+    /** Creates a filter that serves a custom API whose request record does not name its response. */
+    static <Q, R> Filter serve(
+            Class<Q> requestType, Class<R> responseType, BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
+        return new ServedApi<>(requestType, responseType, handler);
     }
 
     /**

@@ -173,6 +173,8 @@ public final class FilterChain {
         for (Filter filter : filters) {
             if (filter instanceof TypedAdapter<?, ?> typed) {
                 typed.check(registry);
+            } else if (filter instanceof ServedApi<?, ?> served) {
+                served.check(registry);
             }
         }
         return Codecs.of(registry);

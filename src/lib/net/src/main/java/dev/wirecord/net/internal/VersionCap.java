@@ -34,8 +34,8 @@ public final class VersionCap {
         return new VersionCap(release, registry, release::isSetWithinBaseline);
     }
 
-    /** Goes by the records, because a later Kafka release may assign the key of a custom API. */
-    private static boolean isCustom(Api api) {
+    /** Returns whether an API is not Kafka's. It goes by the records, because a later Kafka release may assign the key of a custom API. */
+    public static boolean isCustom(Api api) {
         Optional<Api> kafka = Catalog.REGISTRY.api(api.apiKey());
         return differs(api.request(), kafka.flatMap(Api::request))
                 || differs(api.response(), kafka.flatMap(Api::response));

@@ -14,6 +14,8 @@ import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,6 +93,21 @@ public final class VersionLimits {
         return Optional.of(ApiVersionsResponseBuilder.change(lower(api, known.highest()))
                 .minVersion(api.apiKey() == ApiKeys.PRODUCE ? api.minVersion() : (short) lowest)
                 .build());
+    }
+
+    /** Returns an offer that has exactly these versions of an API, and lacks the API if there are none. */
+    public static ApiVersionsResponse withApi(ApiVersionsResponse offer, int apiKey, Versions versions) {
+        List<ApiVersion> apis = new ArrayList<>(offer.apiKeys());
+        apis.removeIf(api -> api.apiKey() == apiKey);
+        if (!versions.isNone()) {
+            apis.add(new ApiVersionsResponse_ApiVersionBuilder()
+                    .apiKey((short) apiKey)
+                    .minVersion((short) versions.lowest())
+                    .maxVersion((short) versions.highest())
+                    .build());
+        }
+        apis.sort(Comparator.comparing(ApiVersion::apiKey));
+        return ApiVersionsResponseBuilder.from(offer).apiKeys(apis).build();
     }
 
     /** Returns the offer of an API with at most this version. */

@@ -40,9 +40,14 @@ import dev.wirecord.kafka.ShareFetchResponse_AcquiredRecordsBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_ShareFetchableTopicResponseBuilder;
 import dev.wirecord.record.Records;
+import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -262,6 +267,41 @@ class RecordFilterTest {
                 "maxUncompressedBytes must be positive, but was 0",
                 assertThrows(IllegalArgumentException.class, () -> filter().withMaxUncompressedBytes(0))
                         .getMessage());
+    }
+
+    @Test
+    void aMissingLibraryFailsItsPartition() throws Exception {
+        List<URL> withoutZstd = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (!entry.contains("zstd-jni")) {
+                withoutZstd.add(Path.of(entry).toUri().toURL());
+            }
+        }
+        try (URLClassLoader loader =
+                new URLClassLoader(withoutZstd.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Method scenario =
+                    loader.loadClass(getClass().getName()).getDeclaredMethod("failsWithoutZstd", ByteBuffer.class);
+            scenario.setAccessible(true);
+            ClassLoader original = Thread.currentThread().getContextClassLoader();
+            Thread.currentThread().setContextClassLoader(loader);
+            try {
+                scenario.invoke(null, batch("zstd", 0, "tea").buffer());
+            } finally {
+                Thread.currentThread().setContextClassLoader(original);
+            }
+        }
+    }
+
+    static void failsWithoutZstd(ByteBuffer zstd) throws Exception {
+        RecordFilterTest test = new RecordFilterTest();
+
+        List<PartitionProduceResponse> results = test.produce(13, topic(ORDERS, Records.of(zstd), batch(0, "tea")));
+
+        assertEquals(List.of(Errors.NONE, Errors.UNSUPPORTED_COMPRESSION_TYPE), errors(results));
+        assertEquals("the record filter has no library for zstd", results.get(1).errorMessage());
+        assertEquals(
+                Errors.CORRUPT_MESSAGE.code(),
+                test.fetch(ORDERS, 0, Records.of(zstd)).get(0).errorCode());
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.schema.Versions;
@@ -64,6 +65,37 @@ public final class OfferedVersions {
         }
         Versions served = fallbackVersions.get(id.apiKey());
         return served == null ? dispatcher.hasRules(id) || isBuiltIn(id) : served.contains(id.apiVersion());
+    }
+
+    /** Returns whether a request is of a custom API that a filter may serve. Only running the filters shows whether one does. */
+    boolean isLeftToFilters(RequestId id) {
+        return dispatcher.filters().isPresent()
+                && dispatcher.knows(id)
+                && isCustom(id.apiKey())
+                && restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion());
+    }
+
+    private boolean isCustom(int apiKey) {
+        return registry.api(apiKey).filter(VersionCap::isCustom).isPresent();
+    }
+
+    /** Returns whether {@link #restrictCustomApis} can have any effect. */
+    boolean restrictsCustomApis() {
+        return dispatcher.filters().isPresent()
+                && restrictions.keySet().stream().anyMatch(this::isCustom);
+    }
+
+    /** Applies the restrictions to the custom APIs that filters have added to an offer. */
+    ApiVersionsResponse restrictCustomApis(ApiVersionsResponse offer) {
+        ApiVersionsResponse restricted = offer;
+        for (ApiVersion api : offer.apiKeys()) {
+            Versions only = restrictions.get((int) api.apiKey());
+            if (only != null && isCustom(api.apiKey())) {
+                Versions both = only.intersect(Versions.range(api.minVersion(), api.maxVersion()));
+                restricted = VersionLimits.withApi(restricted, api.apiKey(), both);
+            }
+        }
+        return restricted;
     }
 
     /** Returns the accepted versions of an API. Unlike the advertised ones, they lack the Produce versions that Kafka 4 dropped. */

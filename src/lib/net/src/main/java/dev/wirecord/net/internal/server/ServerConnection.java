@@ -1,6 +1,8 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
@@ -8,6 +10,7 @@ import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
+import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +20,7 @@ public final class ServerConnection implements Handler {
     private final OfferedVersions offered;
     private final Handler authentication;
     private final BuiltIns builtIns;
+    private final Handler rules;
     private final Handler filters;
 
     public ServerConnection(
@@ -27,8 +31,8 @@ public final class ServerConnection implements Handler {
             Fallback fallback) {
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
-        this.filters = FilterStage.before(
-                new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns), dispatcher, session);
+        this.rules = new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns);
+        this.filters = FilterStage.before(this::afterFilters, dispatcher, session);
         this.authentication = new AuthenticationStage(dispatcher, authenticator, this::route);
     }
 
@@ -39,14 +43,35 @@ public final class ServerConnection implements Handler {
 
     private CompletionStage<PipelineResponse> route(PipelineRequest request) throws IOException {
         boolean isToken = request.exchange().isToken();
-        if (!isToken && offered.accepts(request.id())) {
-            return filters.handle(request);
+        if (!isToken && (offered.accepts(request.id()) || offered.isLeftToFilters(request.id()))) {
+            CompletionStage<PipelineResponse> response = filters.handle(request);
+            return request.id().apiKey() == ApiKeys.API_VERSIONS && offered.restrictsCustomApis()
+                    ? response.thenApply(offer -> restrict(request, offer))
+                    : response;
         }
         if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);
         }
         // As on a broker: there is no version in which the client could be told.
         throw new UnsupportedRequestException(request.id());
+    }
+
+    private CompletionStage<PipelineResponse> afterFilters(PipelineRequest request) throws IOException {
+        if (offered.isLeftToFilters(request.id()) && !offered.accepts(request.id())) {
+            throw new UnsupportedRequestException(request.id());
+        }
+        return rules.handle(request);
+    }
+
+    private PipelineResponse restrict(PipelineRequest request, PipelineResponse response) {
+        if (!(response instanceof PipelineResponse.Frame frame)) {
+            return response;
+        }
+        Object offer = Catalog.FRAMES
+                .decodeResponse(
+                        frame.bytes(), ApiKeys.API_VERSIONS, request.id().apiVersion())
+                .body();
+        return ResponseFactory.builtIn(request, offered.restrictCustomApis((ApiVersionsResponse) offer));
     }
 
     @Override
