@@ -14,8 +14,6 @@ import java.util.Objects;
  */
 public final class Record {
 
-    private static final int HEADER_CAPACITY = 256;
-
     // Offset and sequence are computed, and headers begin where the value ends: 48 bytes an object instead of 64.
     private final RecordBatch batch;
     private final byte[] bytes;
@@ -126,13 +124,22 @@ public final class Record {
     }
 
     private Record copy(ByteBuffer key, ByteBuffer value, List<RecordHeader> headers) {
-        // Sized up front, because growing would allocate several times the size of a large value.
-        ByteWriter out = new ByteWriter(Math.max(lengthOf(key), 0) + Math.max(lengthOf(value), 0) + HEADER_CAPACITY);
-        out.writeRaw(key);
-        int keyEnd = out.position();
-        out.writeRaw(value);
-        HeaderSection.write(out, headers);
-        return new Record(batch, out.toByteArray(), timestamp, offsetDelta, 0, lengthOf(key), keyEnd, lengthOf(value));
+        ByteWriter section = new ByteWriter(16);
+        HeaderSection.write(section, headers);
+        int keyEnd = Math.max(lengthOf(key), 0);
+        int valueEnd = Math.addExact(keyEnd, Math.max(lengthOf(value), 0));
+        // One exact array, because a growing writer would hold a large value several times.
+        byte[] copy = new byte[Math.addExact(valueEnd, section.position())];
+        put(key, copy, 0);
+        put(value, copy, keyEnd);
+        put(section.toByteBuffer(), copy, valueEnd);
+        return new Record(batch, copy, timestamp, offsetDelta, 0, lengthOf(key), keyEnd, lengthOf(value));
+    }
+
+    private static void put(ByteBuffer source, byte[] target, int at) {
+        if (source != null) {
+            source.get(source.position(), target, at, source.remaining());
+        }
     }
 
     // In a batch, a length always precedes the key. A flag would add eight bytes to every record.
