@@ -55,6 +55,7 @@ final class ForwardedRequests {
             next.response().complete(Response.disconnect());
             throw e;
         }
+        limits.forwarded(next.call().usage(), frame.readableBytes());
         needsReadComplete = true;
         ctx.fireChannelRead(frame);
         // Even a response that the next handler has just written is only queued behind this task.

@@ -20,6 +20,7 @@ final class InFlightLimits {
         private final boolean canBeLarge;
         private int holds;
         private long bytes;
+        private long requestBytes;
         private long receivedBytes;
         private long oversizedBytes;
         private long addedBytes;
@@ -27,6 +28,7 @@ final class InFlightLimits {
         Usage(int apiKey, int requestBytes) {
             this.canBeLarge = ResponseSizes.canBeLarge(apiKey);
             this.bytes = requestBytes;
+            this.requestBytes = requestBytes;
         }
     }
 
@@ -66,6 +68,14 @@ final class InFlightLimits {
         requests++;
         bytes += call.bytes;
         reservedBytes += call.canBeLarge ? DEFAULT_BYTES : 0;
+    }
+
+    /** Counts a request that leaves the filters, as far as they have enlarged it. Encrypted records no longer compress. */
+    void forwarded(Usage call, int size) {
+        long growth = Math.max(0, size - call.requestBytes);
+        call.requestBytes += growth;
+        call.bytes += growth;
+        bytes += growth;
     }
 
     /**

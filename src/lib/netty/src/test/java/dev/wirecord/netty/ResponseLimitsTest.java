@@ -162,6 +162,20 @@ class ResponseLimitsTest extends EmbeddedHandlerFixture {
     }
 
     @Test
+    void aRequestCountsWithTheSizeThatTheFiltersGiveIt() {
+        String longId = "a".repeat(6000);
+        install(handler((request, context, next) -> next.send(request.rename((type, name) -> longId)))
+                .maxInFlightBytes(10_000));
+
+        channel.writeInbound(direct(frames(3, id -> heartbeat(id, "a"))));
+        assertForwarded(frames(2, id -> heartbeat(id, longId)));
+
+        respond(frames(2, id -> heartbeatResponse(id, 0)));
+        assertForwarded(heartbeat(2, longId));
+        assertClientGot(frames(2, id -> heartbeatResponse(id, 0)));
+    }
+
+    @Test
     void filtersStopEnlargingResponsesThatTheClientDoesNotRead() {
         install(handler((request, context, next) -> next.send(request).thenApply(response -> enlarge(request)))
                 .maxInFlightBytes(10_000));
