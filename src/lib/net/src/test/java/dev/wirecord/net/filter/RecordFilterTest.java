@@ -104,6 +104,7 @@ class RecordFilterTest {
     private final List<Object> forwarded = new ArrayList<>();
 
     private FilterConnection connection = connect(filter());
+    private int fetchVersion = 13;
     private Object fetched = new FetchResponseBuilder().build();
 
     private static RecordFilter filter() {
@@ -328,8 +329,10 @@ class RecordFilterTest {
         assertEquals(0, result.partialBytes());
     }
 
-    @Test
-    void fetchEndsBeforeAFailureAndThenReportsIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 12, 13})
+    void fetchEndsBeforeAFailureAndThenReportsIt(int version) throws Exception {
+        fetchVersion = version;
         Records stored = join(batch(0, "a"), batch(1, "b", "bug", "c"), batch(4, "d"));
 
         Records before = fetch(ORDERS, 0, stored).get(0).records();
@@ -495,6 +498,7 @@ class RecordFilterTest {
     private static FetchResponse fetchResponse(UUID id, @Nullable Records... partitions) {
         return new FetchResponseBuilder()
                 .responses(List.of(new FetchResponse_FetchableTopicResponseBuilder()
+                        .topic(NAMES.getOrDefault(id, ""))
                         .topicId(id)
                         .partitions(IntStream.range(0, partitions.length)
                                 .mapToObj(i -> new FetchResponse_PartitionDataBuilder()
@@ -511,6 +515,7 @@ class RecordFilterTest {
         fetched = fetchResponse(id, partitions);
         FetchRequest request = new FetchRequestBuilder()
                 .topics(List.of(new FetchRequest_FetchTopicBuilder()
+                        .topic(NAMES.getOrDefault(id, ""))
                         .topicId(id)
                         .partitions(IntStream.range(0, partitions.length)
                                 .mapToObj(i -> new FetchRequest_FetchPartitionBuilder()
@@ -520,7 +525,10 @@ class RecordFilterTest {
                                 .toList())
                         .build()))
                 .build();
-        return ((FetchResponse) send(1, 13, request).body()).responses().get(0).partitions();
+        return ((FetchResponse) send(1, fetchVersion, request).body())
+                .responses()
+                .get(0)
+                .partitions();
     }
 
     private ShareFetchResponse.PartitionData shareFetch(
