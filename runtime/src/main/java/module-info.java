@@ -7,6 +7,8 @@
 @SuppressWarnings({"requires-automatic", "module"})
 module dev.wirecord.runtime {
     exports dev.wirecord.codec;
+    exports dev.wirecord.compression to
+            dev.wirecord.net;
     exports dev.wirecord.conversation;
     exports dev.wirecord.entity;
     exports dev.wirecord.error;

@@ -11,4 +11,9 @@ public final class SizeLimitException extends IOException {
     public SizeLimitException(int maxBytes) {
         super("decompressed size exceeds the limit of " + maxBytes + " bytes");
     }
+
+    /** Creates the exception for a limit that needs another description. */
+    public SizeLimitException(String message) {
+        super(message);
+    }
 }

@@ -40,8 +40,14 @@ final class InflatedInput {
             InputStream in = compression.codec(batch.magic()).decompress(batch.array(), from, length, max);
             return new InflatedInput(in, batch, length);
         } catch (IOException e) {
-            throw batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);
+            throw corrupt(batch, compression, e);
         }
+    }
+
+    private static CorruptBatchException corrupt(RecordBatch batch, Compression compression, IOException cause) {
+        CorruptBatchException corrupt = batch.corrupt(compression.kafkaName() + ": " + reason(cause), -1);
+        corrupt.initCause(cause);
+        return corrupt;
     }
 
     /** What is wrong with the compressed bytes; gzip does not say it when they end in its header. */
@@ -121,7 +127,7 @@ final class InflatedInput {
         }
         total += Math.max(read, 0);
         if (!batch.budget.spend(batch, total)) {
-            throw new IOException("decompressed size of all batches up to this one exceeds the limit of "
+            throw new SizeLimitException("decompressed size of all batches up to this one exceeds the limit of "
                     + batch.budget.most() + " bytes for a records field");
         }
         return read;
@@ -133,9 +139,7 @@ final class InflatedInput {
         try {
             return input.readAll();
         } catch (IOException e) {
-            CorruptBatchException corrupt = batch.corrupt(compression.kafkaName() + ": " + reason(e), -1);
-            corrupt.initCause(e);
-            throw corrupt;
+            throw corrupt(batch, compression, e);
         } finally {
             input.close();
         }

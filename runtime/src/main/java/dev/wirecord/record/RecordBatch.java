@@ -235,7 +235,7 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
 
     /** An error in this batch; -1 when it is not about a record. */
     final CorruptBatchException corrupt(String reason, int recordIndex) {
-        return new CorruptBatchException(reason, position, offsetOrigin, recordIndex);
+        return new CorruptBatchException(reason, position, offsetOrigin, recordIndex, checksum());
     }
 
     @Override

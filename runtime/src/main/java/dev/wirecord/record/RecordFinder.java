@@ -58,7 +58,9 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
         } catch (NumberFormatException e) {
             throw corrupt(e.getMessage());
         } catch (IOException e) {
-            throw corrupt(InflatedInput.reason(e));
+            RuntimeException corrupt = corrupt(InflatedInput.reason(e));
+            corrupt.initCause(e);
+            throw corrupt;
         } catch (IndexOutOfBoundsException behindTheArray) {
             throw corrupt("trailing bytes in the record");
         }
