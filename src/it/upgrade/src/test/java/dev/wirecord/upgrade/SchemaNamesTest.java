@@ -34,6 +34,7 @@ class SchemaNamesTest {
             Sources.RUNTIME + "rejection/ErrorPlaces.java",
             Sources.RUNTIME + "rejection/NamedParts.java",
             Sources.RUNTIME + "schema/FieldHints.java",
+            Sources.NET + "filter/Fetches.java",
             Sources.NET + "internal/client/ThrottleTimes.java",
             Sources.NET + "internal/proxy/StreamedFetch.java",
             Sources.JUNIT + "FaultTable.java");

@@ -6,6 +6,7 @@ import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.entity.PartialRejection;
 import dev.wirecord.schema.EntityType;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +31,28 @@ final class AuthorizingFilter implements Filter {
     }
 
     @Override
-    public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
+    public CompletionStage<Response> filter(Request received, FilterContext context, Next next) {
+        Request request = received.apiKey() == ApiKeys.SHARE_FETCH
+                ? state(context).rejectedPartitions().moveInto(received)
+                : received;
         List<Entity> entities = request.entities();
-        return verdicts(entities, true, context).thenCompose(verdicts -> {
+        return verdicts(request, entities, true, context).thenCompose(verdicts -> {
             Optional<PartialRejection> rejection = verdicts.allowAll(entities)
                     ? Optional.empty()
                     : PartialRejection.of(request.codecs().registry(), request.frame(), verdicts::of);
-            return rejection.isPresent()
-                    ? reject(request, rejection.get(), context, next)
-                    : forward(request, context, next);
+            if (rejection.isEmpty()) {
+                return forward(request, context, next);
+            }
+            if (request.apiKey() == ApiKeys.SHARE_FETCH) {
+                state(context).rejectedPartitions().add(request, id -> !verdicts.keepsTopicId(id));
+            }
+            return reject(request, rejection.get(), context, next);
         });
+    }
+
+    private static FilterState state(FilterContext context) {
+        // A filter that calls this one may pass a context of its own.
+        return context instanceof StepContext own ? own.state() : new FilterState();
     }
 
     private CompletionStage<Response> reject(
@@ -48,18 +62,38 @@ final class AuthorizingFilter implements Filter {
             return CompletableFuture.completedFuture(
                     rejection.response().map(request::responseFrom).orElse(Response.disconnect()));
         }
-        // A producer with acks=0 can only learn of an error from the closed connection, as with a broker.
         return forward(request.withFrame(new FrameParts(remaining.get())), context, next)
-                .thenApply(response -> response.hasBody()
-                        ? request.responseFrom(rejection.merge(response.frame()))
-                        : Response.disconnect());
+                .thenApply(response -> {
+                    if (!response.hasBody()) {
+                        // A producer with acks=0 can only learn of an error from the closed connection, as with a
+                        // broker.
+                        return Response.disconnect();
+                    }
+                    if (Fetches.isFetch(request)
+                            && response.entities().isEmpty()
+                            && context instanceof StepContext own) {
+                        // A broker does not wait if no partition is left to fetch.
+                        own.backOff();
+                    }
+                    return request.responseFrom(rejection.merge(response.frame()));
+                });
     }
 
     private CompletionStage<Response> forward(Request request, FilterContext context, Next next) {
-        return next.send(request).thenCompose(response -> {
+        boolean isHeartbeat = WithheldAssignment.isHeartbeat(request);
+        return next.send(request).thenCompose(received -> {
+            Response response =
+                    isHeartbeat ? state(context).withheldAssignment().moveInto(request, received) : received;
             List<Entity> entities = response.entities();
-            return verdicts(entities, false, context)
-                    .thenApply(verdicts -> verdicts.allowAll(entities) ? response : hide(request, response, verdicts));
+            return verdicts(request, entities, false, context).thenApply(verdicts -> {
+                if (verdicts.allowAll(entities)) {
+                    return response;
+                }
+                if (isHeartbeat) {
+                    state(context).withheldAssignment().set(request, response);
+                }
+                return hide(request, response, verdicts);
+            });
         });
     }
 
@@ -76,7 +110,8 @@ final class AuthorizingFilter implements Filter {
                 : response.rename(verdicts);
     }
 
-    private CompletionStage<Verdicts> verdicts(List<Entity> entities, boolean isRequest, FilterContext context) {
+    private CompletionStage<Verdicts> verdicts(
+            Request request, List<Entity> entities, boolean isRequest, FilterContext context) {
         List<UUID> ids = new ArrayList<>();
         for (Entity entity : entities) {
             // A client can put an allowed name beside a denied id, and brokers prefer the id.
@@ -84,7 +119,26 @@ final class AuthorizingFilter implements Filter {
                 entity.topicId().ifPresent(ids::add);
             }
         }
-        return context.topicNames(ids).thenApply(names -> new Verdicts(names, isRequest, context));
+        // Brokers authorize only the group of these. The topics are checked when they are read, and in the responses.
+        boolean skipsTopics =
+                isRequest && (request.apiKey() == ApiKeys.JOIN_GROUP || request.apiKey() == ApiKeys.SYNC_GROUP);
+        return context.topicNames(ids)
+                .handle((names, error) -> new Verdicts(
+                        error == null ? names : namesAfter(FilterStep.unwrap(error), request, isRequest),
+                        isRequest,
+                        skipsTopics,
+                        context));
+    }
+
+    /** Lets a failed lookup fail only the topics of a request whose ids are new. A listing would silently lack them. */
+    private static Map<UUID, String> namesAfter(Throwable failure, Request request, boolean isRequest) {
+        if (!isRequest || !(failure instanceof TopicLookupException lookup)) {
+            throw new CompletionException(failure);
+        }
+        request.codecs()
+                .log()
+                .log(Level.WARNING, "lookup", () -> "Failed to resolve the topic ids of " + request, failure);
+        return lookup.cached();
     }
 
     /** The policy's decisions on one message, whose topic ids have been resolved. As a mapper it drops what is denied. */
@@ -92,9 +146,11 @@ final class AuthorizingFilter implements Filter {
 
         private final Map<UUID, String> names;
         private final boolean isRequest;
+        private final boolean skipsTopics;
         private final FilterContext context;
 
-        Verdicts(Map<UUID, String> names, boolean isRequest, FilterContext context) {
+        Verdicts(Map<UUID, String> names, boolean isRequest, boolean skipsTopics, FilterContext context) {
+            this.skipsTopics = skipsTopics;
             this.names = names;
             this.isRequest = isRequest;
             this.context = context;
@@ -110,6 +166,9 @@ final class AuthorizingFilter implements Filter {
         }
 
         KafkaError of(Entity entity) {
+            if (skipsTopics && entity.type() == EntityType.TOPIC_NAME) {
+                return KafkaError.NONE;
+            }
             if (entity.isPattern()) {
                 return checked(policy.checkPattern(entity, context));
             }

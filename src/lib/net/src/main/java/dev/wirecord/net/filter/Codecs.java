@@ -21,7 +21,8 @@ record Codecs(
         Frames headers,
         ErrorResponses errors,
         Entities requestEntities,
-        Entities entities) {
+        Entities entities,
+        FailureLog log) {
 
     /**
      * The most elements or entities of one request that become objects. Each can take one byte in the frame and about a
@@ -47,7 +48,8 @@ record Codecs(
                 headers,
                 new ErrorResponses(registry),
                 entities.withMaxEntities(MAX_ELEMENTS),
-                entities);
+                entities,
+                new FailureLog(System::nanoTime));
     }
 
     boolean knows(RequestId id) {

@@ -1,6 +1,7 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.KafkaError;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Carries a result that is not a record through the stages of a filter, at whose end it becomes a {@link Response}. */
@@ -23,7 +24,8 @@ final class EarlyResult extends RuntimeException {
         return new EarlyResult("the connection closed before the response", null);
     }
 
-    Response toResponse(Request request) {
-        return error == null ? Response.disconnect() : request.error(error);
+    /** Returns the error of a rejection; empty for a disconnect. */
+    Optional<KafkaError> error() {
+        return Optional.ofNullable(error);
     }
 }

@@ -60,7 +60,7 @@ final class FetchMapping {
         Response changed = Response.encode(plain, frame.header(), result).with(request);
         // The broker responds at once while the failed records are there, so an idle consumer would spin.
         return hasFailure && !needsFullFetch && !hasRecords(result)
-                ? context.delay(changed, Math.min(fetch.maxWaitMs(), FetchedBatches.MAX_BACKOFF_MS))
+                ? context.delay(changed, Math.min(fetch.maxWaitMs(), Fetches.MAX_BACKOFF_MS))
                 : CompletableFuture.completedFuture(changed);
     }
 

@@ -9,9 +9,6 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Collects the batches that a consumer gets for one partition. */
 final class FetchedBatches {
 
-    /** The default of fetch.max.wait.ms. */
-    static final int MAX_BACKOFF_MS = 500;
-
     private final Records original;
     private final List<ByteBuffer> batches = new ArrayList<>();
 

@@ -27,7 +27,8 @@ public interface Filter {
      * filter or has its response, so a filter can wait for something asynchronously without reordering requests.
      *
      * @param next the later filters, and then the broker
-     * @return the response. If the stage fails or the method throws, the client gets UNKNOWN_SERVER_ERROR
+     * @return the response. If the stage fails or the method throws, the client gets UNKNOWN_SERVER_ERROR, or a closed
+     *     connection for those APIs whose clients would not survive that error
      */
     CompletionStage<Response> filter(Request request, FilterContext context, Next next);
 
@@ -66,7 +67,8 @@ public interface Filter {
     /**
      * Creates a filter that enforces a policy in every API, by name and by topic id. It {@linkplain PartialRejection rejects}
      * the denied topics, groups and transactional ids of a request, forwards the rest, and drops denied ones from listings. An
-     * id that the broker does not know gets UNKNOWN_TOPIC_ID.
+     * id that the broker does not know gets UNKNOWN_TOPIC_ID. As with a broker's ACLs, a classic consumer can join its group with
+     * a denied topic in its subscription, and reads the others.
      */
     static Filter authorize(EntityPolicy policy) {
         return new AuthorizingFilter(policy);

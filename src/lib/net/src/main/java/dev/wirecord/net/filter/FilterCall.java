@@ -1,6 +1,5 @@
 package dev.wirecord.net.filter;
 
-import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import java.lang.System.Logger;
@@ -8,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,22 +19,34 @@ public final class FilterCall {
 
     private static final Logger LOG = System.getLogger(FilterCall.class.getName());
 
+    /** Clients reconnect after 50 ms, however often the request that follows has failed. */
+    private static final int DISCONNECT_BACKOFF_MS = 500;
+
     private final FilterConnection connection;
     private final Next upstream;
 
     private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
     private final BufferLeases buffers = new BufferLeases();
+    private final long startNanos = System.nanoTime();
 
     private volatile boolean isUpstreamClosed;
     private volatile boolean isLast;
+    private volatile boolean isForwarded;
+    private volatile int backoffMs;
+
+    /** What the last filter got for the client's fetch. */
+    private volatile FetchFailures.@Nullable Fetched fetched;
+
+    /** Completes after the backoff. */
+    private volatile @Nullable CompletableFuture<Response> delayed;
 
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
     private @Nullable Outcome outcome;
     private int upstreamCalls;
     private long spentNanos;
-    private long runningSince = System.nanoTime();
+    private long runningSince = startNanos;
 
     FilterCall(FilterConnection connection, Next upstream) {
         this.connection = connection;
@@ -114,11 +126,44 @@ public final class FilterCall {
         String malformation = malformation(failed, cause);
         if (malformation != null) {
             // The client's fault, which needs no stack trace.
-            LOG.log(Level.INFO, "Closing the connection from " + connection.remoteAddress() + ": " + malformation);
+            log(
+                    Level.INFO,
+                    failed,
+                    "malformed",
+                    () -> "Closing the connection from " + connection.remoteAddress() + ": " + malformation,
+                    null);
             return Response.disconnect();
         }
-        LOG.log(Level.WARNING, "Failed to filter " + failed + " from " + connection.remoteAddress(), cause);
-        return failed.error(KafkaError.UNKNOWN_SERVER_ERROR);
+        log(
+                Level.WARNING,
+                failed,
+                cause.getClass().getName(),
+                () -> "Failed to filter " + failed + " from " + connection.remoteAddress(),
+                cause);
+        if (Fetches.isFetch(failed)) {
+            backOff();
+            return connection.fetchFailures().respond(failed, fetched, cause);
+        }
+        Response result = FailureResponses.afterException(failed, cause, isForwarded);
+        if (result.isDisconnect() && failed.expectsResponse()) {
+            backoffMs = DISCONNECT_BACKOFF_MS;
+        }
+        return result;
+    }
+
+    private void log(Level level, Request failed, String kind, Supplier<String> message, @Nullable Throwable cause) {
+        connection.codecs().log().log(level, failed.apiKey() + " " + kind, message, cause);
+    }
+
+    /** Makes the client's request, if it is a fetch, take as long as an empty fetch. Consumers retry errors at once. */
+    void backOff() {
+        Request first;
+        synchronized (this) {
+            first = request;
+        }
+        if (first != null && Fetches.isFetch(first)) {
+            backoffMs = Fetches.backoffMs(first);
+        }
     }
 
     /** Describes what is malformed in a request, if anything. Unlike the cause, the text quotes no secrets. */
@@ -160,10 +205,21 @@ public final class FilterCall {
                         isUpstreamClosed = true;
                     }
                 });
-        if (!isOwn) {
-            forwarded.complete(null);
+        if (isOwn) {
+            return result;
         }
-        return result;
+        isForwarded = true;
+        forwarded.complete(null);
+        return Fetches.isFetch(outgoing) ? result.thenApply(received -> screen(outgoing, received)) : result;
+    }
+
+    private Response screen(Request fetch, Response received) {
+        if (!received.hasBody()) {
+            return received;
+        }
+        Response screened = connection.fetchFailures().screen(fetch, received, this::backOff);
+        fetched = new FetchFailures.Fetched(fetch, screened);
+        return screened;
     }
 
     /** Keeps the buffers valid for one filter or upstream request, and returns null if the call has ended. */
@@ -195,11 +251,14 @@ public final class FilterCall {
             expired = request;
         }
         publish(() -> {
-            LOG.log(
+            log(
                     Level.WARNING,
-                    "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
-                            + " from " + connection.remoteAddress());
-            return expired.error(KafkaError.REQUEST_TIMED_OUT);
+                    expired,
+                    "timeout",
+                    () -> "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
+                            + " from " + connection.remoteAddress(),
+                    null);
+            return FailureResponses.afterTimeout(expired);
         });
         return timeoutNanos;
     }
@@ -212,6 +271,10 @@ public final class FilterCall {
 
     void cancel() {
         end(Outcome.DISCONNECTED, Response::disconnect);
+        CompletableFuture<Response> waiting = delayed;
+        if (waiting != null) {
+            waiting.complete(Response.disconnect());
+        }
     }
 
     private void end(Outcome how, Supplier<Response> result) {
@@ -229,14 +292,29 @@ public final class FilterCall {
         return true;
     }
 
-    private void publish(Supplier<Response> result) {
-        connection.watchdog().remove(this);
+    private void publish(Supplier<Response> supplier) {
+        Response result;
         try {
-            response.complete(isLast ? result.get().thenDisconnect() : result.get());
+            result = supplier.get();
         } catch (RuntimeException | Error e) { // such as a request that cannot be decoded
             LOG.log(Level.DEBUG, "Cannot create an error response, so the connection is closed", e);
-            response.complete(Response.disconnect());
+            result = Response.disconnect();
         }
+        long delayNanos =
+                backoffMs == 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(backoffMs) - (System.nanoTime() - startNanos);
+        if (delayNanos <= 0) {
+            complete(result);
+            return;
+        }
+        CompletableFuture<Response> waiting = new CompletableFuture<>();
+        delayed = waiting;
+        var unused = waiting.completeOnTimeout(result, delayNanos, TimeUnit.NANOSECONDS)
+                .thenAccept(this::complete);
+    }
+
+    private void complete(Response result) {
+        connection.watchdog().remove(this);
+        response.complete(isLast ? result.thenDisconnect() : result);
         forwarded.complete(null);
         buffers.close();
     }

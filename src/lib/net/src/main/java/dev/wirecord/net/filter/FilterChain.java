@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Filters in the order in which they see a request; they see its response in reverse order. Immutable and thread-safe.
  *
  * <p>A chain fails closed. It advertises only the APIs and versions of its registry, and closes the connection at any other
- * request, at a raw SASL token for the broker, and at a malformed header. After an exception or a timeout the client gets an error, and the
- * request is not forwarded any further.
+ * request, at a raw SASL token for the broker, and at a malformed header. After an exception or a timeout the client gets an
+ * error or a closed connection, whichever it recovers from, and the request is not forwarded any further.
  *
  * <p>The builders of proxy, server and mock create a chain themselves. Other transports and unit tests call {@link #connect}:
  *

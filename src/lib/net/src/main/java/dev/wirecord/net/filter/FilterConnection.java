@@ -5,20 +5,16 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
-import dev.wirecord.net.internal.TopicNames;
 import dev.wirecord.net.internal.VersionLimits;
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -28,19 +24,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link FilterChain} on the requests of one client. It is for transports, not for filters. Thread-safe. */
 public final class FilterConnection implements AutoCloseable {
 
-    private static final Logger LOG = System.getLogger(FilterConnection.class.getName());
-
     private final List<Filter> filters;
     private final @Nullable SaslTermination sasl;
     private final Codecs codecs;
     private final Watchdog watchdog;
     private final InetSocketAddress remoteAddress;
 
-    /** One for each filter, because a later filter can rename topics. */
-    private final List<TopicNames> topicNames;
-
-    /** By the index of a record filter, which can be created anew for each request. */
-    private final Map<Integer, ShareSession> shareSessions = new ConcurrentHashMap<>();
+    private final List<FilterState> states;
+    private final FetchFailures fetchFailures = new FetchFailures();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
     private final ClientConnection client = new ClientConnection();
@@ -59,7 +50,7 @@ public final class FilterConnection implements AutoCloseable {
         this.codecs = codecs;
         this.watchdog = watchdog;
         this.remoteAddress = remoteAddress;
-        this.topicNames = Stream.generate(TopicNames::new).limit(filters.size()).toList();
+        this.states = Stream.generate(FilterState::new).limit(filters.size()).toList();
     }
 
     /** Sets the node id of the broker that this connection leads to. */
@@ -167,7 +158,9 @@ public final class FilterConnection implements AutoCloseable {
     }
 
     private void disconnect(FilterCall call, String reason) {
-        LOG.log(Level.INFO, "Closing the connection from " + remoteAddress + ": " + reason);
+        // Without its numbers, which the client chooses.
+        String kind = reason.replaceAll("-?\\d+", "");
+        codecs.log().log(Level.INFO, kind, () -> "Closing the connection from " + remoteAddress + ": " + reason, null);
         call.skipFilters(Response.disconnect(), Outcome.FAILED);
     }
 
@@ -197,12 +190,12 @@ public final class FilterConnection implements AutoCloseable {
         return watchdog;
     }
 
-    TopicNames topicNames(int filter) {
-        return topicNames.get(filter);
+    FilterState state(int filter) {
+        return states.get(filter);
     }
 
-    ShareSession shareSession(int filter) {
-        return shareSessions.computeIfAbsent(filter, index -> new ShareSession());
+    FetchFailures fetchFailures() {
+        return fetchFailures;
     }
 
     /** Returns a negative correlation id, because clients count upwards from 0. */

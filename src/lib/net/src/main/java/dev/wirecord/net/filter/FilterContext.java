@@ -19,6 +19,9 @@ public interface FilterContext extends RequestContext {
      * Rejects the whole request. Return the stage from the filter, general or typed: earlier filters and the client then get
      * the {@linkplain ErrorResponses error response}. The connection closes if no response can carry the error.
      *
+     * <p>A Fetch or ShareFetch request that continues a session may have no partition for the error. Its session is reset
+     * instead; reject the full request that follows too. That response is delayed like an empty one, by 100 to 500 ms.
+     *
      * @throws IllegalArgumentException if the error is NONE
      */
     <R> CompletionStage<R> reject(KafkaError error);
@@ -34,7 +37,7 @@ public interface FilterContext extends RequestContext {
 
     /**
      * Resolves topic ids to the names that this filter would see. Ids that are new to the connection cost one Metadata v12
-     * request through the later filters, which brokers support since Kafka 3.1.
+     * request for every 10,000 through the later filters, which brokers support since Kafka 3.1.
      *
      * @return the names by id, without the ids that the broker does not know or that it or a later filter hides
      */

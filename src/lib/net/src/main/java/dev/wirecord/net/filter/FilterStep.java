@@ -79,15 +79,23 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
                 .with(request);
     }
 
-    private static Response recover(Request request, Throwable cause) {
+    private Response recover(Request request, Throwable cause) {
         if (cause instanceof EarlyResult early) {
-            return early.toResponse(request);
+            return early.error().map(error -> reject(request, error)).orElse(Response.disconnect());
         }
         if (cause instanceof UnsupportedEntityException) {
             LOG.log(Level.DEBUG, () -> "Rejected " + request, cause);
-            return request.error(KafkaError.POLICY_VIOLATION);
+            return reject(request, KafkaError.POLICY_VIOLATION);
         }
         throw new CompletionException(cause);
+    }
+
+    private Response reject(Request request, KafkaError error) {
+        // In a session the client gets no error yet, so its next request need not wait.
+        if (!isOwn && Fetches.isFetch(request) && !Fetches.isIncremental(request)) {
+            call.backOff();
+        }
+        return request.error(error);
     }
 
     /** Calls user code, and turns whatever it throws into a failed stage. */

@@ -174,10 +174,10 @@ public final class Request {
         return Response.of(this, parts);
     }
 
-    /** Creates an error response, or closes the connection if no response can carry the error. */
+    /** Creates an error response, resets a fetch session, or closes the connection if no response can carry the error. */
     Response error(KafkaError error) {
         Response response = codecs.errors()
-                .createFrame(frame(), error)
+                .createFrame(frame(), Fetches.errorFor(this, error))
                 .map(created -> Response.of(this, new FrameParts(created)))
                 .orElse(Response.disconnect());
         // This error has a version of its own, which encoding the record selects.

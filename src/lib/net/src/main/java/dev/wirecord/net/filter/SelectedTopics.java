@@ -48,7 +48,7 @@ final class SelectedTopics {
             throw new CompletionException(cause);
         }
         RecordLog.warn(() -> "Failed to resolve topic ids for a record filter", cause);
-        return Map.of();
+        return cause instanceof TopicLookupException lookup ? lookup.cached() : Map.of();
     }
 
     private void add(Entity topic, Map<UUID, String> resolved, Predicate<? super String> selection) {

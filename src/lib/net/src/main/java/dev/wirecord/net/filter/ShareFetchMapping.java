@@ -61,7 +61,7 @@ final class ShareFetchMapping {
         ShareFetchRequest fetch = (ShareFetchRequest) plain.body();
         context.shareSession().releaseLater(fetch, releases, body.acquisitionLockTimeoutMs());
         return hasFailure && !hasRecords(result)
-                ? context.delay(changed, Math.min(fetch.maxWaitMs(), FetchedBatches.MAX_BACKOFF_MS))
+                ? context.delay(changed, Math.min(fetch.maxWaitMs(), Fetches.MAX_BACKOFF_MS))
                 : CompletableFuture.completedFuture(changed);
     }
 

@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.TopicNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +45,16 @@ final class StepContext implements FilterContext {
     }
 
     ShareSession shareSession() {
-        return connection.shareSession(step.index());
+        return state().shareSession();
+    }
+
+    FilterState state() {
+        return connection.state(step.index());
+    }
+
+    /** Paces the client's fetch, as {@link FilterCall#backOff} does. */
+    void backOff() {
+        step.call().backOff();
     }
 
     /** Completes after a backoff, which is shortened if it would use up the filter timeout. */
@@ -112,9 +122,18 @@ final class StepContext implements FilterContext {
 
     @Override
     public CompletionStage<Map<UUID, String>> topicNames(Collection<UUID> topicIds) {
-        return connection
-                .topicNames(step.index())
-                .resolve(topicIds, request -> send(Codecs.CATALOG, request, TopicNames.METADATA_VERSION));
+        TopicNames names = state().topicNames();
+        CompletableFuture<Map<UUID, String>> result = names.resolve(
+                        topicIds, request -> send(Codecs.CATALOG, request, TopicNames.METADATA_VERSION))
+                .toCompletableFuture();
+        if (result.isDone() && !result.isCompletedExceptionally()) {
+            return result;
+        }
+        List<UUID> ids = List.copyOf(topicIds);
+        return result.exceptionally(error -> {
+            Throwable cause = FilterStep.unwrap(error);
+            throw cause instanceof EarlyResult early ? early : new TopicLookupException(names.cached(ids), cause);
+        });
     }
 
     /** Sends a record of the given codecs. Later filters get it with the chain's, which differ for a fork of Kafka. */

@@ -59,6 +59,13 @@ public final class TopicNames {
         return result;
     }
 
+    /** Returns the names of those ids that are cached. */
+    public synchronized Map<UUID, String> cached(Collection<UUID> ids) {
+        Map<UUID, String> found = new HashMap<>();
+        ids.forEach(id -> found.computeIfAbsent(id, names::get));
+        return found;
+    }
+
     private CompletionStage<Void> lookUp(
             List<UUID> ids,
             Map<UUID, String> found,

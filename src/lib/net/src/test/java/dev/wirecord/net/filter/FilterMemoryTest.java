@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,10 +67,7 @@ class FilterMemoryTest {
             .build()));
 
     static Stream<Filter> rejectingFilters() {
-        return Stream.of(
-                REJECT,
-                DENY_SECRET,
-                (request, context, next) -> CompletableFuture.failedFuture(new IllegalStateException("bug")));
+        return Stream.of(REJECT, DENY_SECRET);
     }
 
     @ParameterizedTest
@@ -90,6 +88,26 @@ class FilterMemoryTest {
                 secret.partitions().stream()
                         .filter(each -> each.errorCode() != 0)
                         .count());
+    }
+
+    @Test
+    void theErrorAfterAnExceptionAllocatesASmallMultipleOfTheRequest() {
+        Filter failing = (request, context, next) -> CompletableFuture.failedFuture(new IllegalStateException("bug"));
+        byte[] frame = frame(
+                5,
+                new DescribeGroupsRequestBuilder()
+                        .groups(nCopies(30_000, "a-group-of-consumers"))
+                        .build());
+        handle(failing, frame, BROKER);
+
+        long before = allocatedBytes();
+        Response response = handle(failing, frame, BROKER);
+        long allocated = allocatedBytes() - before;
+
+        assertTrue(allocated < 20L * frame.length, allocated + " bytes for a frame of " + frame.length);
+        assertEquals(
+                -1,
+                ((DescribeGroupsResponse) response.body()).groups().get(29_999).errorCode());
     }
 
     @Test
@@ -211,12 +229,13 @@ class FilterMemoryTest {
         try (FilterConnection connection = FilterChain.of(filter)
                 .withRegistry(REGISTRY)
                 .connect(InetSocketAddress.createUnresolved("client", 1))) {
-            // Nothing here is asynchronous, so this thread does all the allocating.
-            return Objects.requireNonNull(connection
+            // This thread creates the response, even if a timer delivers it.
+            return connection
                     .handle(ByteBuffer.wrap(frame), broker)
                     .response()
                     .toCompletableFuture()
-                    .getNow(null));
+                    .orTimeout(60, TimeUnit.SECONDS)
+                    .join();
         }
     }
 

@@ -1,0 +1,18 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.net.internal.TopicNames;
+
+/**
+ * What the built-in filters remember about one connection. There is one for each position in the chain, because a later filter
+ * can rename topics, and because a filter can be created anew for each request.
+ */
+record FilterState(
+        TopicNames topicNames,
+        ShareSession shareSession,
+        RejectedPartitions rejectedPartitions,
+        WithheldAssignment withheldAssignment) {
+
+    FilterState() {
+        this(new TopicNames(), new ShareSession(), new RejectedPartitions(), new WithheldAssignment());
+    }
+}

@@ -1,0 +1,106 @@
+package dev.wirecord.net.filter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.error.MissingLibraryException;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.kafka.ProduceRequestBuilder;
+import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
+import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
+import dev.wirecord.kafka.ProduceResponse;
+import dev.wirecord.record.Compression;
+import dev.wirecord.record.RecordBatch;
+import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.record.Records;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** The errors of a Produce request with a healthy and another partition, after a filter's exception. */
+class ProduceFailureTest {
+
+    private static final Records HEALTHY =
+            new RecordBatchBuilder().append(1, null, new byte[] {1}).build();
+
+    @Test
+    void aCorruptBatchFailsItsPartition() throws Exception {
+        Records valid = new RecordBatchBuilder().append(1, null, new byte[] {2}).build();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(valid.sizeInBytes()).put(valid.buffer()).flip();
+        Filter checking = Filter.of(ProduceRequest.class, (request, context, next) -> {
+            request.topicData()
+                    .get(0)
+                    .partitionData()
+                    .forEach(partition ->
+                            Objects.requireNonNull(partition.records()).forEach(RecordBatch::requireValid));
+            return next.apply(request);
+        });
+
+        assertEquals(
+                List.of(Errors.REQUEST_TIMED_OUT, Errors.CORRUPT_MESSAGE),
+                errors(Records.of(bytes.put(bytes.limit() - 2, (byte) 3)), checking));
+    }
+
+    @Test
+    void aMissingLibraryFailsThePartitionsWithItsCompression() throws Exception {
+        Records zstd = new RecordBatchBuilder()
+                .compression(Compression.ZSTD)
+                .append(1, null, new byte[] {2})
+                .build();
+        Filter lacking = (request, context, next) -> {
+            throw new IllegalStateException(
+                    new MissingLibraryException("zstd", "com.github.luben:zstd-jni", "zstd", new LinkageError()));
+        };
+
+        assertEquals(List.of(Errors.REQUEST_TIMED_OUT, Errors.UNSUPPORTED_COMPRESSION_TYPE), errors(zstd, lacking));
+    }
+
+    @Test
+    void aFailedLookupIsAnUnknownTopicId() throws Exception {
+        Filter resolving = (request, context, next) ->
+                context.topicNames(List.of(new UUID(1, 1))).thenCompose(names -> next.send(request));
+
+        assertEquals(List.of(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID), errors(HEALTHY, resolving));
+    }
+
+    private static List<Errors> errors(Records second, Filter filter) throws Exception {
+        var partitions = Stream.of(0, 1)
+                .map(index -> new ProduceRequest_PartitionProduceDataBuilder()
+                        .index(index)
+                        .records(index == 0 ? HEALTHY : second)
+                        .build())
+                .toList();
+        ProduceRequest produce = new ProduceRequestBuilder()
+                .acks((short) 1)
+                .topicData(List.of(new ProduceRequest_TopicProduceDataBuilder()
+                        .name("t")
+                        .partitionData(partitions)
+                        .build()))
+                .build();
+        byte[] frame = new Frames(CodecRegistry.load()).encodeRequest(new RequestHeader(0, 12, 1, "c"), produce);
+        try (FilterConnection connection =
+                FilterChain.of(filter).connect(InetSocketAddress.createUnresolved("client", 1))) {
+            Response response = connection
+                    .handle(
+                            ByteBuffer.wrap(frame),
+                            request -> CompletableFuture.failedFuture(new IllegalStateException("no broker")))
+                    .response()
+                    .toCompletableFuture()
+                    .get(60, TimeUnit.SECONDS);
+            return ((ProduceResponse) response.body())
+                    .responses().get(0).partitionResponses().stream()
+                            .map(partition -> Errors.forCode(partition.errorCode()))
+                            .toList();
+        }
+    }
+}
