@@ -1,11 +1,13 @@
 package org.example;
 
 import dev.wirecord.conversation.BrokerAddress;
+import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.netty.KafkaFilterHandler;
 import dev.wirecord.netty.KafkaFrameDecoder;
 import dev.wirecord.netty.KafkaRelay;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -34,6 +36,14 @@ public final class Gateway implements AutoCloseable {
     /** Leads from a port of the gateway to a broker. Port 0 picks a free one. */
     public record Route(int port, int brokerId, InetSocketAddress broker) {}
 
+    /** Four times a producer's default {@code max.request.size}. The decoder's default of 100 MiB is too much for a small heap. */
+    private static final ReadLimits REQUEST_LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(4 << 20);
+
+    private static final int MAX_FETCH_BYTES = 4 << 20;
+
+    /** Above the fetch size, because a broker returns the first batch whatever its size. */
+    private static final ReadLimits RESPONSE_LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(16 << 20);
+
     private final EventLoopGroup threads =
             new MultiThreadIoEventLoopGroup(Runtime.getRuntime().availableProcessors(), NioIoHandler.newFactory());
     private final Map<Integer, Integer> portsByBrokerId = new ConcurrentHashMap<>();
@@ -55,7 +65,7 @@ public final class Gateway implements AutoCloseable {
             if (routes.isEmpty()) {
                 throw new IllegalArgumentException("routes must have an entry for each broker, but was empty");
             }
-            FilterChain chain = withAddressRewriting(filters);
+            FilterChain chain = withOwnFilters(filters);
             for (Route route : routes) {
                 int port = listen(
                         route.port(), KafkaFilterHandler.builder(chain).brokerId(route.brokerId()), route::broker);
@@ -78,8 +88,9 @@ public final class Gateway implements AutoCloseable {
         return host + ":" + bootstrapPort;
     }
 
-    private FilterChain withAddressRewriting(List<Filter> filters) {
+    private FilterChain withOwnFilters(List<Filter> filters) {
         List<Filter> all = new ArrayList<>(filters);
+        all.add(new FetchSizeFilter(MAX_FETCH_BYTES));
         // Last, so that it gets the broker's frame in one piece: joining a renamed one would copy its records.
         all.add((request, context, next) ->
                 next.send(request).thenApply(response -> response.withBrokerAddresses(this::advertise)));
@@ -105,13 +116,18 @@ public final class Gateway implements AutoCloseable {
                             client.pipeline().addLast(newSslHandler());
                         }
                         client.pipeline()
-                                .addLast(new KafkaFrameDecoder(), filters.build(), new KafkaRelay(broker.get()));
+                                .addLast(
+                                        new KafkaFrameDecoder(REQUEST_LIMITS), filters.build(), newRelay(broker.get()));
                     }
                 })
                 .bind(host, port)
                 .syncUninterruptibly()
                 .channel();
         return ((InetSocketAddress) server.localAddress()).getPort();
+    }
+
+    private static KafkaRelay newRelay(InetSocketAddress broker) {
+        return new KafkaRelay(new Bootstrap().remoteAddress(broker).handler(new KafkaFrameDecoder(RESPONSE_LIMITS)));
     }
 
     private SslHandler newSslHandler() {
