@@ -16,7 +16,18 @@ record KeyStores(Path directory) {
 
     static final String PASSWORD = "test-only";
 
-    static KeyStores create(Path directory, String... names) throws Exception {
+    /** The gateway and its tenants. */
+    static final KeyStores SHARED;
+
+    static {
+        try {
+            SHARED = create(Files.createTempDirectory(Path.of("target"), "tls"), "gateway", "a", "b", "a.b");
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static KeyStores create(Path directory, String... names) throws Exception {
         KeyStores stores = new KeyStores(directory);
         List<Process> running = new ArrayList<>();
         for (String name : names) {

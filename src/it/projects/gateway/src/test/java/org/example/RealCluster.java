@@ -4,8 +4,6 @@ import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,7 @@ import org.apache.kafka.common.Uuid;
 final class RealCluster {
 
     static final List<Gateway.Route> ROUTES = new ArrayList<>();
-    static final KeyStores STORES;
+    static final KeyStores STORES = KeyStores.SHARED;
     static final Gateway GATEWAY;
     static final Clients OPERATOR;
     static final Clients A;
@@ -31,7 +29,6 @@ final class RealCluster {
             for (KafkaBroker broker : List.of(first, first.join(2), first.join(3))) {
                 ROUTES.add(new Gateway.Route(0, ROUTES.size() + 1, broker.address()));
             }
-            STORES = KeyStores.create(Files.createTempDirectory(Path.of("target"), "tls"), "gateway", "a", "b", "a.b");
             GATEWAY = start(0, Main.filters());
             OPERATOR = Clients.direct(first.bootstrapServers());
             A = Clients.tenant("a", STORES, GATEWAY.bootstrapServers());

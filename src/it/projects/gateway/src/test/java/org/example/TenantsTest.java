@@ -8,12 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.oracle.broker.FreePort;
-import java.io.BufferedReader;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -180,12 +176,9 @@ class TenantsTest {
     @Test
     void clientsFailOverToAnInstanceThatHasNeverSeenThem() throws Exception {
         createTopic(A, "moving");
-        Process first = startInstance();
         int secondPort = FreePort.choose();
-        try (BufferedReader output = first.inputReader()) {
-            String ready = output.readLine();
-            assertTrue(ready != null && ready.startsWith("Listening on "), ready);
-            String bothInstances = ready.substring("Listening on ".length()) + ",127.0.0.1:" + secondPort;
+        try (MainProcess first = MainProcess.start("first-instance", RealCluster.ROUTES)) {
+            String bothInstances = first.bootstrapServers() + ",127.0.0.1:" + secondPort;
             // Before this trigger (five minutes by default), a client rebootstraps only if all three brokers happen to
             // be in reconnect backoff when a metadata update is due.
             Clients tenant =
@@ -202,7 +195,7 @@ class TenantsTest {
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>("moving", 1, null, "during")).get();
 
-                first.destroyForcibly().waitFor();
+                first.process().destroyForcibly().waitFor();
                 try (Gateway second = RealCluster.start(secondPort, Main.filters())) {
                     producer.send(new ProducerRecord<>("moving", 2, null, "after"));
                     producer.commitTransaction();
@@ -212,28 +205,6 @@ class TenantsTest {
                     consumer.close();
                 }
             }
-        } finally {
-            first.destroyForcibly();
         }
-    }
-
-    /** Runs the sample's main class in a process that can be killed. */
-    private static Process startInstance() throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Djavax.net.ssl.keyStore=" + RealCluster.STORES.keys("gateway"),
-                "-Djavax.net.ssl.keyStorePassword=" + KeyStores.PASSWORD,
-                "-Djavax.net.ssl.trustStore=" + RealCluster.STORES.trusted(),
-                "-Djavax.net.ssl.trustStorePassword=" + KeyStores.PASSWORD,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "127.0.0.1:0"));
-        RealCluster.ROUTES.forEach(route ->
-                command.add(route.brokerId() + "=0=127.0.0.1:" + route.broker().getPort()));
-        return new ProcessBuilder(command)
-                .redirectError(Path.of("target", "first-instance.log").toFile())
-                .start();
     }
 }
