@@ -2,6 +2,7 @@ package dev.wirecord.netty;
 
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.DuplexChannel;
 
 /** Pauses and resumes reading from a client. Its methods are called on the handler's executor. */
 final class ClientReads {
@@ -21,13 +22,26 @@ final class ClientReads {
     void setEnabled(boolean enabled) {
         ChannelConfig config = ctx.channel().config();
         boolean autoRead = enabled && !readsOnDemand;
-        if (config.isAutoRead() != autoRead) { // Setting it is an atomic exchange.
+        if (config.isAutoRead() != autoRead && !(autoRead && hasEnded())) {
             config.setAutoRead(autoRead);
         }
         if (enabled && readsOnDemand && !isReadRequested) {
             isReadRequested = true;
-            ctx.read();
+            ctx.channel().eventLoop().execute(() -> {
+                if (!hasEnded()) {
+                    ctx.read();
+                }
+            });
         }
+    }
+
+    /**
+     * Returns whether the input has ended. Epoll reads up to the end even while reading is paused, and in
+     * Netty 4.2 a read after that fails the channel, with the requests that are still waiting.
+     */
+    boolean hasEnded() {
+        return !ctx.channel().isOpen()
+                || (ctx.channel() instanceof DuplexChannel duplex && duplex.isActive() && duplex.isInputShutdown());
     }
 
     void readComplete() {

@@ -8,7 +8,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.socket.DuplexChannel;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -79,7 +78,7 @@ final class FilterSession {
     void open() {
         // No event reaches the handler if its own executor has shut down first.
         ctx.channel().closeFuture().addListener(closed -> abort(() -> {}));
-        if (ctx.channel() instanceof DuplexChannel duplex && duplex.isActive() && duplex.isInputShutdown()) {
+        if (reads.hasEnded()) {
             endInput();
         }
         reads.setEnabled(true);

@@ -151,7 +151,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         ChannelFuture broker = connection;
         if (broker != null) {
             broker.addListener(connected -> {
-                if (connected.isSuccess()) {
+                if (connected.isSuccess() && broker.channel().isOpen()) {
                     action.accept(broker.channel());
                 }
             });

@@ -14,6 +14,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -152,6 +153,39 @@ class SocketClosingTest extends SocketFixture {
         assertArrayEquals(
                 new byte[][] {heartbeat(1, "a"), produce(2, 0, "t", 100_000), produce(3, 0, "t", 100_000)},
                 forwarded.toArray());
+    }
+
+    @Test
+    void doesNotResumeReadingAfterTheEndOfInput() throws Exception {
+        CompletableFuture<Void> inputEnded = new CompletableFuture<>();
+        AtomicInteger lateReads = new AtomicInteger();
+        filter = (request, context, next) -> inputEnded.thenComposeAsync(ended -> next.send(request), pool);
+        ChannelHandler likeEpoll = new ChannelDuplexHandler() {
+            @Override
+            public void channelReadComplete(ChannelHandlerContext ctx) {
+                ctx.fireChannelReadComplete();
+                ctx.read();
+            }
+
+            @Override
+            public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+                ctx.fireUserEventTriggered(event);
+                inputEnded.complete(null);
+            }
+
+            @Override
+            public void read(ChannelHandlerContext ctx) {
+                lateReads.addAndGet(inputEnded.isDone() ? 1 : 0);
+                ctx.read();
+            }
+        };
+        try (Socket client = connect(likeEpoll)) {
+            client.getOutputStream().write(consume(direct(produce(1, 0, "t", 10), produce(2, 0, "t", 10))));
+        }
+
+        assertClosed(1);
+        assertEquals(2, forwarded.size());
+        assertEquals(0, lateReads.get());
     }
 
     @Test
