@@ -84,6 +84,18 @@ class RecordFilterClientsTest {
 
     @Test
     void clientsLearnOfFailuresAndGetEverythingElse() throws Exception {
+        try (CapturedLog log = new CapturedLog()) {
+            long start = System.nanoTime();
+            runScenarios();
+
+            // One a minute each for Fetch and ShareFetch, although every retry fails again.
+            long minutes = Duration.ofNanos(System.nanoTime() - start).toMinutes() + 1;
+            int warnings = log.containing("IllegalStateException: unknown key").size();
+            assertTrue(warnings >= 2 && warnings <= 2 * minutes, warnings + " warnings");
+        }
+    }
+
+    private void runScenarios() throws Exception {
         Concurrently.run(Stream.<Executable>of(
                         this::idempotentProducerContinuesAfterRejection,
                         this::transactionIsAbortedAfterRejection,

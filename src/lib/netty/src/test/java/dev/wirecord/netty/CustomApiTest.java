@@ -164,6 +164,22 @@ class CustomApiTest extends SocketFixture {
     }
 
     @Test
+    void aFailingHandlerFailsOnlyItsRequest() throws Exception {
+        Filter failing = Filter.serve(OwnerRequest.class, (request, context) -> {
+            if (request.topic().isEmpty()) {
+                throw new IllegalStateException("no topic");
+            }
+            return completedFuture(BILLING);
+        });
+        try (KafkaConnection connection = KafkaConnection.open(netty(FilterChain.of(failing)))) {
+            assertEquals(
+                    KafkaError.UNKNOWN_SERVER_ERROR,
+                    send(connection, new OwnerRequest("")).error());
+            assertEquals(BILLING, send(connection, ORDERS));
+        }
+    }
+
+    @Test
     void withoutAFilterForItItIsNeitherAdvertisedNorServed() throws Exception {
         try (KafkaServer server = KafkaServer.builder()
                         .filter((request, context, next) -> next.send(request))

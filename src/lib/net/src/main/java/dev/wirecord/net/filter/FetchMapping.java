@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,21 +45,22 @@ final class FetchMapping {
         this.batches = batches;
     }
 
-    CompletionStage<Response> apply(Response response, StepContext context) {
+    Response apply(Response response, StepContext context) {
         Request plain = request.with(Codecs.CATALOG);
         ResponseFrame<?> frame = response.with(plain).decode();
         FetchResponse body = (FetchResponse) frame.body();
         FetchRequest fetch = (FetchRequest) plain.body();
         FetchedBatches.runInTurn(tasks(body, fetchOffsets(fetch)));
         if (mapped.isEmpty()) {
-            return CompletableFuture.completedFuture(response);
+            return response;
         }
         FetchResponse result = needsFullFetch ? resetSession(body) : withMapped(body);
         Response changed = Response.encode(plain, frame.header(), result).with(request);
         // The broker responds at once while the failed records are there, so an idle consumer would spin.
-        return hasFailure && !needsFullFetch && !hasRecords(result)
-                ? context.delay(changed, Math.min(fetch.maxWaitMs(), Fetches.MAX_BACKOFF_MS))
-                : CompletableFuture.completedFuture(changed);
+        if (hasFailure && !needsFullFetch && !hasRecords(result)) {
+            context.backOff();
+        }
+        return changed;
     }
 
     private Map<TopicRef, Map<Integer, Long>> fetchOffsets(FetchRequest fetch) {
@@ -127,7 +126,7 @@ final class FetchMapping {
             failure = RecordFailure.ofBatch(KafkaError.CORRUPT_MESSAGE, e.reason());
         }
         if (failure != null && !failure.isDeferral() && passed.isEmpty()) {
-            failure.log("fetch from", topic, partition.partitionIndex());
+            failure.log(request, topic, partition.partitionIndex());
             fail(partition, failure);
         } else if (!passed.isOriginal()) {
             mapped.put(

@@ -10,7 +10,7 @@ import java.util.Set;
 final class Fetches {
 
     /** The default of fetch.max.wait.ms. */
-    static final int MAX_BACKOFF_MS = 500;
+    private static final int MAX_BACKOFF_MS = 500;
 
     private static final int MIN_BACKOFF_MS = 100;
 

@@ -33,19 +33,21 @@ final class ProduceMapping {
     /** More than fit into a producer's request by default. A message is ten times as long as a partition without records. */
     private static final int MAX_PARTITIONS_WITH_MESSAGE = 20_000;
 
+    private final Request request;
     private final SelectedTopics selected;
     private final BatchMapper batches;
     private final Map<TopicRef, Map<Integer, PartitionProduceResponse>> errors = new LinkedHashMap<>();
 
     private int errorCount;
 
-    ProduceMapping(SelectedTopics selected, BatchMapper batches) {
+    ProduceMapping(Request request, SelectedTopics selected, BatchMapper batches) {
+        this.request = request;
         this.selected = selected;
         this.batches = batches;
     }
 
     @SuppressWarnings("ReferenceEquality") // the same list is unchanged, without comparing its records
-    CompletionStage<Response> send(Request request, Next next) {
+    CompletionStage<Response> send(Next next) {
         Request plain = request.with(Codecs.CATALOG);
         ProduceRequest body = (ProduceRequest) plain.body();
         // Two passes, so that a partition that occurs twice is not stored by one entry and rejected by the other.
@@ -64,7 +66,7 @@ final class ProduceMapping {
                                 .build())
                         .with(request.codecs());
         CompletionStage<Response> response = next.send(forwarded);
-        return errors.isEmpty() ? response : response.thenApply(received -> merge(request, received));
+        return errors.isEmpty() ? response : response.thenApply(this::merge);
     }
 
     private TopicProduceData map(TopicProduceData topic) {
@@ -87,7 +89,7 @@ final class ProduceMapping {
         }
         RecordFailure first = result.failures().get(0);
         if (name != null && first.cause() != null) {
-            first.log("produce to", name, partition.index());
+            first.log(request, name, partition.index());
         }
         errors.computeIfAbsent(new TopicRef(topic.name(), topic.topicId()), key -> new LinkedHashMap<>())
                 .computeIfAbsent(partition.index(), index -> error(index, result.failures()));
@@ -165,7 +167,7 @@ final class ProduceMapping {
                 : ProduceRequestBuilder.change(topic).partitionData(partitions).build();
     }
 
-    private Response merge(Request request, Response response) {
+    private Response merge(Response response) {
         if (!response.hasBody()) {
             // A producer with acks=0 can only learn of an error from the closed connection, as with a broker.
             return Response.disconnect();

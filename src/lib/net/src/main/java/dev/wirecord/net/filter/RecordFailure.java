@@ -1,6 +1,8 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.KafkaError;
+import java.lang.System.Logger.Level;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +52,11 @@ record RecordFailure(
         return isOfBatch() ? message : "offset " + offset + ": " + message;
     }
 
-    void log(String action, String topic, int partition) {
+    void log(Request request, String topic, int partition) {
+        String kind = "records " + request.apiKey() + " " + error + " " + (cause == null ? "" : cause.getClass());
         // A Produce request can have any text as its topic name.
-        RecordLog.warn(
-                () -> "A record filter failed to " + action + " " + topic.replaceAll("[^\\w.-]", "?") + "-" + partition
-                        + ": " + describe().replaceAll("\\p{Cc}", "?"),
-                cause);
+        Supplier<String> text = () -> "A record filter failed " + topic.replaceAll("[^\\w.-]", "?") + "-" + partition
+                + " in " + request + ": " + describe().replaceAll("\\p{Cc}", "?");
+        request.codecs().log().log(Level.WARNING, kind, text, cause);
     }
 }

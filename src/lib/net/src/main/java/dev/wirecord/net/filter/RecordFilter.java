@@ -1,10 +1,7 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.entity.Entity;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -49,10 +46,10 @@ public final class RecordFilter implements Filter {
     public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
         int api = request.apiKey();
         if (api == ApiKeys.PRODUCE && !onProduce.equals(UNCHANGED)) {
-            return select(request.entities(), context)
+            return SelectedTopics.resolve(request.entities(), topics, request, context)
                     .thenCompose(selected -> selected.isEmpty()
                             ? next.send(request)
-                            : new ProduceMapping(selected, batches(onProduce, context)).send(request, next));
+                            : new ProduceMapping(request, selected, batches(onProduce, context)).send(next));
         }
         if (api == ApiKeys.FETCH && !onFetch.equals(UNCHANGED)) {
             return fetch(
@@ -76,19 +73,10 @@ public final class RecordFilter implements Filter {
 
     /** Selects by the topics of the response, because a request in a session names only what has changed. */
     private CompletionStage<Response> fetch(
-            Request request,
-            FilterContext context,
-            Next next,
-            BiFunction<SelectedTopics, Response, CompletionStage<Response>> mapping) {
+            Request request, FilterContext context, Next next, BiFunction<SelectedTopics, Response, Response> mapping) {
         return next.send(request)
-                .thenCompose(response -> select(response.entities(), context)
-                        .thenCompose(selected -> selected.isEmpty()
-                                ? CompletableFuture.completedFuture(response)
-                                : mapping.apply(selected, response)));
-    }
-
-    private CompletionStage<SelectedTopics> select(List<Entity> entities, FilterContext context) {
-        return SelectedTopics.resolve(entities, topics, context);
+                .thenCompose(response -> SelectedTopics.resolve(response.entities(), topics, request, context)
+                        .thenApply(selected -> selected.isEmpty() ? response : mapping.apply(selected, response)));
     }
 
     private BatchMapper batches(RecordMapper mapper, FilterContext context) {

@@ -2,6 +2,7 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.entity.Entity;
 import dev.wirecord.schema.EntityType;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,27 +28,31 @@ final class SelectedTopics {
     private SelectedTopics() {}
 
     static CompletionStage<SelectedTopics> resolve(
-            List<Entity> entities, Predicate<? super String> selection, FilterContext context) {
+            List<Entity> entities, Predicate<? super String> selection, Request request, FilterContext context) {
         List<UUID> ids =
                 entities.stream().flatMap(entity -> entity.topicId().stream()).toList();
-        return context.topicNames(ids).exceptionally(SelectedTopics::unresolved).thenApply(resolved -> {
-            SelectedTopics selected = new SelectedTopics();
-            for (Entity entity : entities) {
-                if (entity.type() == EntityType.TOPIC_NAME) {
-                    selected.add(entity, resolved, selection);
-                }
-            }
-            return selected;
-        });
+        return context.topicNames(ids)
+                .exceptionally(error -> unresolved(error, request))
+                .thenApply(resolved -> {
+                    SelectedTopics selected = new SelectedTopics();
+                    for (Entity entity : entities) {
+                        if (entity.type() == EntityType.TOPIC_NAME) {
+                            selected.add(entity, resolved, selection);
+                        }
+                    }
+                    return selected;
+                });
     }
 
-    private static Map<UUID, String> unresolved(Throwable error) {
+    private static Map<UUID, String> unresolved(Throwable error, Request request) {
         Throwable cause = FilterStep.unwrap(error);
         if (cause instanceof EarlyResult) {
             // The connection has closed, so there is nothing left to retry on it.
             throw new CompletionException(cause);
         }
-        RecordLog.warn(() -> "Failed to resolve topic ids for a record filter", cause);
+        request.codecs()
+                .log()
+                .log(Level.WARNING, "lookup", () -> "Failed to resolve the topic ids of " + request, cause);
         return cause instanceof TopicLookupException lookup ? lookup.cached() : Map.of();
     }
 

@@ -19,8 +19,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,25 +42,25 @@ final class ShareFetchMapping {
         this.batches = batches;
     }
 
-    CompletionStage<Response> apply(Response response, StepContext context) {
+    Response apply(Response response, StepContext context) {
         Request plain = request.with(Codecs.CATALOG);
         ResponseFrame<?> frame = response.with(plain).decode();
         ShareFetchResponse body = (ShareFetchResponse) frame.body();
         FetchedBatches.runInTurn(tasks(body));
         context.shareSession().adjustMaxBytes(batches.usage(), passedBytes);
         if (mapped.isEmpty()) {
-            return CompletableFuture.completedFuture(response);
+            return response;
         }
         ShareFetchResponse result = withMapped(body);
         Response changed = Response.encode(plain, frame.header(), result).with(request);
-        if (releases.isEmpty() && !hasFailure) {
-            return CompletableFuture.completedFuture(changed);
+        if (!releases.isEmpty()) {
+            ShareFetchRequest fetch = (ShareFetchRequest) plain.body();
+            context.shareSession().releaseLater(fetch, releases, body.acquisitionLockTimeoutMs());
         }
-        ShareFetchRequest fetch = (ShareFetchRequest) plain.body();
-        context.shareSession().releaseLater(fetch, releases, body.acquisitionLockTimeoutMs());
-        return hasFailure && !hasRecords(result)
-                ? context.delay(changed, Math.min(fetch.maxWaitMs(), Fetches.MAX_BACKOFF_MS))
-                : CompletableFuture.completedFuture(changed);
+        if (hasFailure && !hasRecords(result)) {
+            context.backOff();
+        }
+        return changed;
     }
 
     private List<Runnable> tasks(ShareFetchResponse body) {
@@ -126,7 +124,7 @@ final class ShareFetchMapping {
             }
             RecordFailure failure = firstFailure;
             if (failure != null && topic != null) {
-                failure.log("fetch from", topic, data.partitionIndex());
+                failure.log(request, topic, data.partitionIndex());
             }
             if (failure != null && reportsFailure()) {
                 fail(failure);

@@ -16,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /** The context that one filter gets with one request. */
 final class StepContext implements FilterContext {
@@ -55,13 +54,6 @@ final class StepContext implements FilterContext {
     /** Paces the client's fetch, as {@link FilterCall#backOff} does. */
     void backOff() {
         step.call().backOff();
-    }
-
-    /** Completes after a backoff, which is shortened if it would use up the filter timeout. */
-    <T> CompletionStage<T> delay(T result, long millis) {
-        long nanos = Math.min(
-                TimeUnit.MILLISECONDS.toNanos(millis), connection.watchdog().timeoutNanos() / 2);
-        return new CompletableFuture<T>().completeOnTimeout(result, nanos, TimeUnit.NANOSECONDS);
     }
 
     ClientConnection client() {

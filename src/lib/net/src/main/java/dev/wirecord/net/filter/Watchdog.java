@@ -38,10 +38,6 @@ final class Watchdog {
         return timer;
     }
 
-    long timeoutNanos() {
-        return timeoutNanos;
-    }
-
     /** Starts to watch a call, and returns false if the connection is closed. */
     synchronized boolean add(FilterCall call) {
         if (isClosed) {
