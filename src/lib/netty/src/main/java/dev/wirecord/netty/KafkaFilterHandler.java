@@ -4,6 +4,7 @@ import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.filter.RequestMetrics;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -17,7 +18,6 @@ import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     private final @Nullable Consumer<? super RequestMetrics> listener;
 
     /** Null once the connection has it, so that it does not replace one that a filter sets later. */
-    private final AtomicReference<@Nullable String> newPrincipal = new AtomicReference<>();
+    private @Nullable String newPrincipal;
 
     private volatile @Nullable FilterSession session;
     private @Nullable FilterConnection connection;
@@ -75,14 +75,16 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     /** Sets the principal that filters see from the next request on, after SASL authentication has succeeded. Thread-safe. */
     public void setPrincipal(String authenticated) {
-        newPrincipal.set(Objects.requireNonNull(authenticated, "authenticated"));
+        synchronized (this) {
+            newPrincipal = Objects.requireNonNull(authenticated, "authenticated");
+        }
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         // Otherwise the end of input destroys the pipeline while requests with acks=0 are still in the filters.
         ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        session = new FilterSession(ctx, () -> connection(ctx), limits, listener);
+        session = new FilterSession(ctx, () -> connection(ctx.channel()), limits, listener);
         session().open();
     }
 
@@ -94,22 +96,34 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         return Objects.requireNonNull(session, "the handler is not in a pipeline");
     }
 
-    /** Connects at the first request, because the TLS handshake is complete by then. */
-    private FilterConnection connection(ChannelHandlerContext ctx) {
+    /** Returns whether the client has yet to authenticate to the chain. Call it only once request bytes have arrived. */
+    boolean awaitsAuthentication(Channel channel) {
+        return connection(channel).awaitsAuthentication();
+    }
+
+    /**
+     * Connects at the first request, because the TLS handshake is complete by then. Synchronized, because the decoder may run on
+     * another executor.
+     */
+    private synchronized FilterConnection connection(Channel channel) {
         if (connection == null) {
-            connection = chain.connect(SocketAddresses.toInet(ctx.channel().remoteAddress()));
+            connection = chain.connect(SocketAddresses.toInet(channel.remoteAddress()));
             brokerId.ifPresent(connection::setBrokerId);
-            clientCertificate(ctx).ifPresent(connection::setClientCertificate);
+            clientCertificate(channel).ifPresent(connection::setClientCertificate);
+            KafkaRelay relay = channel.pipeline().get(KafkaRelay.class);
+            if (relay != null) {
+                connection.setBrokerHost(relay.brokerAddress().getHostString());
+            }
         }
-        String authenticated = newPrincipal.getAndSet(null);
-        if (authenticated != null) {
-            connection.setPrincipal(authenticated);
+        if (newPrincipal != null) {
+            connection.setPrincipal(newPrincipal);
+            newPrincipal = null;
         }
         return connection;
     }
 
-    private static Optional<X509Certificate> clientCertificate(ChannelHandlerContext ctx) {
-        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+    private static Optional<X509Certificate> clientCertificate(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
         try {
             return tls != null && tls.engine().getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
                     ? Optional.of(leaf)

@@ -1,6 +1,7 @@
 package dev.wirecord.netty;
 
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.limits.RequestSizes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * linear time. That buffer is at most four times as large as the bytes received so far, whatever the size prefix claims.
  *
  * <p>An invalid size prefix fails at once, with a {@link TooLongFrameException} or, if it is negative, a {@link
- * CorruptedFrameException}. The stream cannot be resynchronized after that, so all further input is discarded.
+ * CorruptedFrameException}. The stream cannot be resynchronized after that, so all further input is discarded. Until a client
+ * has authenticated to the chain of a {@link KafkaFilterHandler}, the limit is 512 KiB, as on a broker.
  *
  * <p>When the decoder is removed or replaced, the bytes of an incomplete frame are passed to the next handler.
  */
@@ -58,7 +60,7 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
             if (in.readableBytes() < SIZE_PREFIX) {
                 return;
             }
-            frameLength = SIZE_PREFIX + checkedSize(in);
+            frameLength = SIZE_PREFIX + checkedSize(ctx, in);
             if (in.readableBytes() >= frameLength) {
                 out.add(in.readRetainedSlice(frameLength));
                 return;
@@ -83,9 +85,11 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private int checkedSize(ByteBuf in) {
+    private int checkedSize(ChannelHandlerContext ctx, ByteBuf in) {
         int size = in.getInt(in.readerIndex());
-        if (size >= 0 && size <= maxFrameBytes) {
+        if (size >= 0
+                && size <= maxFrameBytes
+                && (size <= RequestSizes.MAX_UNAUTHENTICATED_BYTES || !awaitsAuthentication(ctx))) {
             return size;
         }
         discardInput();
@@ -93,7 +97,15 @@ public final class KafkaFrameDecoder extends ByteToMessageDecoder {
         throw invalidSize(size);
     }
 
+    private static boolean awaitsAuthentication(ChannelHandlerContext ctx) {
+        KafkaFilterHandler filters = ctx.pipeline().get(KafkaFilterHandler.class);
+        return filters != null && filters.awaitsAuthentication(ctx.channel());
+    }
+
     private DecoderException invalidSize(int size) {
+        if (size >= 0 && size <= maxFrameBytes) {
+            return new TooLongFrameException(RequestSizes.tooLargeBeforeAuthentication(size));
+        }
         return size < 0
                 ? new CorruptedFrameException("frame size must not be negative, but was " + size)
                 : new TooLongFrameException("frame size must be at most " + maxFrameBytes + " bytes, but was " + size

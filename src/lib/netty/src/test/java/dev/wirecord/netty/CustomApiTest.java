@@ -22,6 +22,7 @@ import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaServer;
@@ -265,6 +266,32 @@ class CustomApiTest extends SocketFixture {
                         .sasl(SaslLogin.plain("alice", "secret"))
                         .open()) {
                     assertEquals("alice", send(connection, ORDERS).team());
+                }
+            }
+        }
+    }
+
+    @Test
+    void ifSaslPassesThroughItIsServedOnlyAfterTheBrokerHasAuthenticatedTheClient() throws Exception {
+        try (MockBroker secure = MockBroker.builder()
+                        .sasl(SaslUsers.of(Map.of("alice", "secret")))
+                        .start();
+                KafkaProxy proxy =
+                        KafkaProxy.builder(secure.address()).filter(owners()).start()) {
+            for (String address : List.of(proxy.address(), relay(FilterChain.of(owners()), secure.address()))) {
+                assertClosesAtRawRequest(address);
+                try (KafkaConnection anonymous = KafkaConnection.open(address)) {
+                    assertThrows(ExecutionException.class, () -> send(anonymous, ORDERS));
+                }
+                try (KafkaConnection halfway = KafkaConnection.open(address)) {
+                    assertEquals(
+                            0, send(halfway, new SaslHandshakeRequest("PLAIN")).errorCode());
+                    assertThrows(ExecutionException.class, () -> send(halfway, ORDERS));
+                }
+                try (KafkaConnection alice = KafkaConnection.to(address)
+                        .sasl(SaslLogin.plain("alice", "secret"))
+                        .open()) {
+                    assertEquals(BILLING, send(alice, ORDERS));
                 }
             }
         }

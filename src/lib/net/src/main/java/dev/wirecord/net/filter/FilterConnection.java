@@ -58,7 +58,10 @@ public final class FilterConnection implements AutoCloseable {
         brokerId = OptionalInt.of(id);
     }
 
-    /** Sets the host name of that broker, which {@linkplain FilterChain#withUpstreamSasl upstream SASL} needs for Kerberos. */
+    /**
+     * Sets the host name of the broker that requests are forwarded to. {@linkplain FilterChain#withUpstreamSasl Upstream SASL}
+     * needs it for Kerberos, and with it {@link Filter#serve} rejects the clients that have not authenticated to that broker.
+     */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");
     }

@@ -8,21 +8,18 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsResponse;
-import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
-import dev.wirecord.kafka.ApiVersionsResponseBuilder;
-import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslAuthenticateRequestBuilder;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
-import dev.wirecord.schema.Versions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,26 +114,11 @@ final class SaslTermination implements Filter {
                 || offer.apiKeys().stream().anyMatch(api -> api.apiKey() == ApiKeys.SASL_HANDSHAKE)) {
             return response;
         }
-        Stream<ApiVersion> sasl =
-                Stream.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE).map(SaslTermination::versions);
-        return respond(
-                request,
-                ApiVersionsResponseBuilder.from(offer)
-                        .apiKeys(Stream.concat(
-                                        offer.apiKeys().stream()
-                                                .filter(api -> api.apiKey() != ApiKeys.SASL_AUTHENTICATE),
-                                        sasl)
-                                .toList())
-                        .build());
-    }
-
-    private static ApiVersion versions(int apiKey) {
-        Versions known = Catalog.REGISTRY.request(apiKey).versions();
-        return new ApiVersionsResponse_ApiVersionBuilder()
-                .apiKey((short) apiKey)
-                .minVersion((short) known.lowest())
-                .maxVersion((short) known.highest())
-                .build();
+        for (int apiKey : List.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE)) {
+            offer = VersionLimits.withApi(
+                    offer, apiKey, Catalog.REGISTRY.request(apiKey).versions());
+        }
+        return respond(request, offer);
     }
 
     private Response authenticate(Step step) {

@@ -4,11 +4,13 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.schema.Versions;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -42,11 +44,38 @@ final class ServedApi<Q, R> implements Filter {
     @Override
     public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
         if (request.apiKey() != ApiKeys.API_VERSIONS) {
-            return handler.filter(request, context, next);
+            boolean isServed = request.apiKey()
+                    == request.codecs().registry().codec(requestType).apiKey();
+            return isServed
+                    ? admit(context).thenCompose(admitted -> handler.filter(request, context, next))
+                    : next.send(request);
         }
         // A filter that another one creates is not checked at start.
         check(request.codecs().registry());
         return next.send(request).thenApply(response -> response.hasBody() ? advertise(request, response) : response);
+    }
+
+    /**
+     * Keeps the API from a client that has not authenticated to the broker, if SASL passes through. Before authentication a
+     * broker serves at most one ApiVersions request, and closes the connection at the next.
+     */
+    private static CompletionStage<?> admit(FilterContext context) {
+        if (context.principal().isPresent()
+                || !(context instanceof StepContext own)
+                || own.brokerHost().isEmpty()
+                || own.client().isAdmittedByBroker()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return probe(own).thenCompose(first -> probe(own)).thenRun(own.client()::admittedByBroker);
+    }
+
+    private static CompletionStage<Void> probe(StepContext context) {
+        return context.<ApiVersionsResponse>send(Codecs.CATALOG, new ApiVersionsRequestBuilder().build(), 0)
+                .thenAccept(response -> {
+                    if (response.errorCode() != 0) {
+                        throw EarlyResult.disconnect();
+                    }
+                });
     }
 
     private Response advertise(Request request, Response response) {

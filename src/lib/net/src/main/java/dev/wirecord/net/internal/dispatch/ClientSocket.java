@@ -4,6 +4,7 @@ import dev.wirecord.conversation.Conversation;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.limits.RequestSizes;
 import dev.wirecord.net.internal.limits.ResponseSizes;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
@@ -28,9 +29,6 @@ public final class ClientSocket {
 
     private static final Duration LINGER = Duration.ofSeconds(1);
     private static final ReadLimits ANY_SIZE = ReadLimits.DEFAULT.withMaxFrameBytes(FrameInput.MAX_FRAME_BYTES);
-
-    /** The default of Kafka's sasl.server.max.receive.size. */
-    private static final int MAX_UNAUTHENTICATED_BYTES = 512 << 10;
 
     private final Transport transport;
     private final ConnectionLimits limits;
@@ -122,9 +120,8 @@ public final class ClientSocket {
             throw new ProtocolException(
                     "a request of " + size + " bytes exceeds maxRequestBytes of " + limits.maxRequestBytes());
         }
-        if (size > MAX_UNAUTHENTICATED_BYTES && pipeline.awaitsAuthentication()) {
-            throw new ProtocolException("a request of " + size + " bytes exceeds the limit of "
-                    + MAX_UNAUTHENTICATED_BYTES + " before authentication");
+        if (size > RequestSizes.MAX_UNAUTHENTICATED_BYTES && pipeline.awaitsAuthentication()) {
+            throw new ProtocolException(RequestSizes.tooLargeBeforeAuthentication(size));
         }
     }
 
