@@ -11,7 +11,6 @@ import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.authentication.ClientAuthenticator;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * (KIP-368). Requests take turns, because a broker closes the connection if one arrives between two steps.
  */
 final class UpstreamSasl implements Filter {
-    private static final Logger LOG = System.getLogger(UpstreamSasl.class.getName());
 
     /** The first version that has the session lifetime. */
     private static final int AUTHENTICATE_VERSION = 1;
@@ -74,12 +72,13 @@ final class UpstreamSasl implements Filter {
                 return response;
             });
         }
-        return (needsAuthentication() ? authenticate(context) : completedFuture(null)).thenCompose(done -> {
-            CompletionStage<Response> response =
-                    state == State.AUTHENTICATED ? next.send(request) : completedFuture(Response.disconnect());
-            turn.complete(null);
-            return response;
-        });
+        return (needsAuthentication() ? authenticate(context, request.codecs().log()) : completedFuture(null))
+                .thenCompose(done -> {
+                    CompletionStage<Response> response =
+                            state == State.AUTHENTICATED ? next.send(request) : completedFuture(Response.disconnect());
+                    turn.complete(null);
+                    return response;
+                });
     }
 
     private static boolean isSuccess(Response apiVersions) {
@@ -93,7 +92,7 @@ final class UpstreamSasl implements Filter {
                 : state != State.FAILED;
     }
 
-    private CompletionStage<?> authenticate(StepContext context) {
+    private CompletionStage<?> authenticate(StepContext context, FailureLog log) {
         boolean isRenewal = state == State.AUTHENTICATED;
         state = State.FAILED;
         long delay = notBefore - System.nanoTime();
@@ -111,7 +110,7 @@ final class UpstreamSasl implements Filter {
                         state = State.AUTHENTICATED;
                         notBefore = System.nanoTime() + (isRenewal ? ClientAuthenticator.MIN_INTERVAL_NANOS : 0);
                     } else {
-                        logFailure(context, FilterStep.unwrap(error));
+                        logFailure(log, context, FilterStep.unwrap(error));
                     }
                     return state;
                 });
@@ -139,12 +138,13 @@ final class UpstreamSasl implements Filter {
         });
     }
 
-    private static void logFailure(FilterContext context, Throwable cause) {
-        LOG.log(
+    private static void logFailure(FailureLog log, FilterContext context, Throwable cause) {
+        boolean isExpected = cause instanceof SaslException || cause instanceof EarlyResult;
+        log.log(
                 Level.WARNING,
-                "Closing the connection from " + context.remoteAddress() + ": upstream SASL authentication failed: "
-                        + (cause instanceof SaslException || cause instanceof EarlyResult
-                                ? cause.getMessage()
-                                : cause));
+                "upstream SASL " + cause.getClass().getName(),
+                () -> "Closing the connection from " + context.remoteAddress()
+                        + ": upstream SASL authentication failed: " + cause.getMessage(),
+                isExpected ? null : cause);
     }
 }
