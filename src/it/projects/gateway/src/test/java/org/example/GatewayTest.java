@@ -8,15 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.filter.Filter;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -112,9 +113,10 @@ class GatewayTest {
     void neverRevealsABrokerWithoutARoute() {
         try (Gateway gateway = new Gateway(ANY_PORT, routes.subList(0, 2), null, List.of());
                 KafkaConnection client = KafkaConnection.open(gateway.bootstrapServers())) {
-            MetadataResponse response =
-                    client.send(new MetadataRequestBuilder().build()).join();
-            assertEquals(List.of(), List.copyOf(response.brokers()));
+            CompletionException failure =
+                    assertThrows(CompletionException.class, client.send(new MetadataRequestBuilder().build())::join);
+            assertInstanceOf(IOException.class, failure.getCause());
+            assertTrue(failure.getMessage().contains("the broker closed it"), failure.getMessage());
         }
     }
 }
