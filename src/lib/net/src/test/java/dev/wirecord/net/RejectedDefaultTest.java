@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
@@ -61,6 +62,21 @@ class RejectedDefaultTest {
                     assertEquals(-1, socket.getInputStream().read());
                 }
             }
+        }
+    }
+
+    @Test
+    void aFilterThatRejectsClosesTheConnection() throws Exception {
+        try (KafkaServer server = KafkaServer.builder()
+                        .registry(registry)
+                        .filter((received, context, next) -> context.reject(KafkaError.INVALID_REQUEST))
+                        .start();
+                CapturedLog log = new CapturedLog();
+                RawClient client = new RawClient(server.address())) {
+            // The server accepts only APIs that have a rule.
+            server.on(HeartbeatRequest.class).fail(KafkaError.UNKNOWN_SERVER_ERROR);
+            assertEquals(List.of(), client.add(0, request).send().readUntilClosed());
+            assertTrue(log.await("Failed to filter").get(0).contains("owner, byte 2: must not be empty"));
         }
     }
 

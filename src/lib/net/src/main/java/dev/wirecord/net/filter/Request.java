@@ -26,6 +26,9 @@ import java.util.List;
  */
 public final class Request {
 
+    /** Decoding a larger error response would take the memory that writing it from bytes has saved. */
+    private static final int MAX_CHECKED_ERROR_BYTES = 16 << 10;
+
     private final Codecs codecs;
     private final RequestId id;
     private final RequestHeader header;
@@ -178,11 +181,20 @@ public final class Request {
     Response error(KafkaError error) {
         Response response = codecs.errors()
                 .createFrame(frame(), Fetches.errorFor(this, error))
-                .map(created -> Response.of(this, new FrameParts(created)))
+                .map(this::errorFrom)
                 .orElse(Response.disconnect());
         // This error has a version of its own, which encoding the record selects.
         boolean isVersionZero = apiKey() == ApiKeys.API_VERSIONS && error == KafkaError.UNSUPPORTED_VERSION;
         return isVersionZero ? respond(response.body()) : response;
+    }
+
+    private Response errorFrom(ByteBuffer created) {
+        Response response = Response.of(this, new FrameParts(created));
+        // The Java types of a custom response can reject a default, and the client could then not decode it.
+        if (created.remaining() <= MAX_CHECKED_ERROR_BYTES) {
+            response.decode();
+        }
+        return response;
     }
 
     /** Returns this request as decoded with other codecs. */
