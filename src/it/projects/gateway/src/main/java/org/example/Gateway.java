@@ -44,8 +44,7 @@ public final class Gateway implements AutoCloseable {
     /** Above the fetch size, because a broker returns the first batch whatever its size. */
     private static final ReadLimits RESPONSE_LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(16 << 20);
 
-    private final EventLoopGroup threads =
-            new MultiThreadIoEventLoopGroup(Runtime.getRuntime().availableProcessors(), NioIoHandler.newFactory());
+    private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(threadCount(), NioIoHandler.newFactory());
     private final Map<Integer, Integer> portsByBrokerId = new ConcurrentHashMap<>();
     private final String host;
     private final SSLContext tls;
@@ -81,6 +80,12 @@ public final class Gateway implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** Leaves each thread enough heap for a record filter at its default limit, however many processors there are. */
+    private static int threadCount() {
+        Runtime runtime = Runtime.getRuntime();
+        return (int) Math.max(1, Math.min(runtime.availableProcessors(), runtime.maxMemory() / (96 << 20)));
     }
 
     /** Returns the value for clients' {@code bootstrap.servers}. */
