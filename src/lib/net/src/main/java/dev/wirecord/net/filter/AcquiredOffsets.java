@@ -15,8 +15,7 @@ final class AcquiredOffsets {
 
     AcquiredOffsets(List<AcquiredRecords> ranges) {
         for (AcquiredRecords range : ranges) {
-            // Brokers have sent overlapping ranges, and an offset must not remain in one after its removal from
-            // another.
+            // Brokers have sent overlapping ranges, and a removed offset must not remain in any of them.
             remove(range.firstOffset(), range.lastOffset());
             add(range);
         }

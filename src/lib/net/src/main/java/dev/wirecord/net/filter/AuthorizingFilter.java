@@ -65,8 +65,7 @@ final class AuthorizingFilter implements Filter {
         return forward(request.withFrame(new FrameParts(remaining.get())), context, next)
                 .thenApply(response -> {
                     if (!response.hasBody()) {
-                        // A producer with acks=0 can only learn of an error from the closed connection, as with a
-                        // broker.
+                        // As with a broker, only the closed connection tells a producer with acks=0 of an error.
                         return Response.disconnect();
                     }
                     if (Fetches.isFetch(request)

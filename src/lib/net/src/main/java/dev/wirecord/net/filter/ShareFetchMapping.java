@@ -174,9 +174,8 @@ final class ShareFetchMapping {
         }
 
         private void withhold(long first, long last, RecordFailure reason) {
-            // The fault is the gateway's and hits every record. Waiting for their locks to expire keeps a whole topic
-            // from
-            // reaching its delivery limit within seconds.
+            // The fault is the gateway's and hits every record. Waiting for their locks to expire keeps a whole
+            // topic from reaching its delivery limit within seconds.
             boolean isOutage = reason.error() == KafkaError.UNKNOWN_TOPIC_ID
                     || reason.error() == KafkaError.UNSUPPORTED_COMPRESSION_TYPE;
             for (AcquiredRecords range : acquired.remove(first, last)) {
