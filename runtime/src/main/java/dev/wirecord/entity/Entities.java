@@ -56,10 +56,14 @@ public final class Entities {
         return new Entities(registry, limit, limit);
     }
 
+    static UnsupportedEntityException tooMany(int limit) {
+        return new UnsupportedEntityException("a message must have at most " + limit + " entities");
+    }
+
     /** Returns the entities of a request in wire order, once per occurrence. */
     public List<Entity> list(ByteBuffer request) {
-        EntityCollector collector = new EntityCollector();
-        walk(requestPlan(request), request, RequestContext.NONE, new LimitedHandler(collector, maxListed));
+        EntityCollector collector = new EntityCollector(maxListed);
+        walk(requestPlan(request), request, RequestContext.NONE, collector);
         return collector.entities();
     }
 
@@ -71,9 +75,9 @@ public final class Entities {
     public List<Entity> list(ByteBuffer request, ByteBuffer response) {
         RequestId id = RequestId.peek(request);
         MessagePlan plan = responsePlan(id);
-        EntityCollector collector = new EntityCollector();
+        EntityCollector collector = new EntityCollector(maxListed);
         if (canHaveEntities(id)) {
-            walk(plan, response, RequestContext.read(registry, id, request), new LimitedHandler(collector, maxListed));
+            walk(plan, response, RequestContext.read(registry, id, request), collector);
         }
         return collector.entities();
     }
@@ -87,7 +91,7 @@ public final class Entities {
      * @throws InvalidValueException if a new name is longer than 32767 bytes
      */
     public ByteBuffer[] rename(ByteBuffer request, EntityMapper mapper) {
-        EntityHandler renamer = new LimitedHandler(new EntityRenamer(mapper, true), maxRenamed);
+        EntityHandler renamer = new EntityRenamer(mapper, true, maxRenamed);
         return walk(requestPlan(request), request, RequestContext.NONE, renamer).result();
     }
 
@@ -97,7 +101,7 @@ public final class Entities {
      * @param request gives the API key and version; its body is read only for FindCoordinator and JoinGroup
      */
     public ByteBuffer[] rename(ByteBuffer request, ByteBuffer response, EntityMapper mapper) {
-        EntityHandler renamer = new LimitedHandler(new EntityRenamer(mapper, false), maxRenamed);
+        EntityHandler renamer = new EntityRenamer(mapper, false, maxRenamed);
         RequestId id = RequestId.peek(request);
         MessagePlan plan = responsePlan(id);
         return canHaveEntities(id)

@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Collects entities and leaves them unchanged. */
 final class EntityCollector implements EntityHandler {
 
+    private final int limit;
     private final List<Entity> entities = new ArrayList<>();
+
+    EntityCollector(int limit) {
+        this.limit = limit;
+    }
 
     List<Entity> entities() {
         return Collections.unmodifiableList(entities);
@@ -18,19 +23,26 @@ final class EntityCollector implements EntityHandler {
 
     @Override
     public String onName(EntityType type, String name, @Nullable UUID topicId) {
-        entities.add(new Entity(type, name, topicId, null));
+        add(new Entity(type, name, topicId, null));
         return name;
     }
 
     @Override
     public boolean onTopicId(UUID topicId) {
-        entities.add(new Entity(EntityType.TOPIC_NAME, null, topicId, null));
+        add(new Entity(EntityType.TOPIC_NAME, null, topicId, null));
         return true;
     }
 
     @Override
     public String onPattern(Entity pattern) {
-        entities.add(pattern);
+        add(pattern);
         return pattern.name().orElse("");
+    }
+
+    private void add(Entity entity) {
+        if (entities.size() == limit) {
+            throw Entities.tooMany(limit);
+        }
+        entities.add(entity);
     }
 }
