@@ -17,8 +17,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link FilterChain} on the requests of one client. It is for transports, not for filters. Thread-safe. */
@@ -30,7 +30,9 @@ public final class FilterConnection implements AutoCloseable {
     private final Watchdog watchdog;
     private final InetSocketAddress remoteAddress;
 
-    private final List<FilterState> states;
+    /** Created on demand, because a gateway has thousands of connections and most filters need none. */
+    private final AtomicReferenceArray<@Nullable FilterState> states;
+
     private final FetchFailures fetchFailures = new FetchFailures();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
@@ -50,7 +52,7 @@ public final class FilterConnection implements AutoCloseable {
         this.codecs = codecs;
         this.watchdog = watchdog;
         this.remoteAddress = remoteAddress;
-        this.states = Stream.generate(FilterState::new).limit(filters.size()).toList();
+        this.states = new AtomicReferenceArray<>(filters.size());
     }
 
     /** Sets the node id of the broker that this connection leads to. */
@@ -194,7 +196,12 @@ public final class FilterConnection implements AutoCloseable {
     }
 
     FilterState state(int filter) {
-        return states.get(filter);
+        FilterState known = states.get(filter);
+        if (known != null) {
+            return known;
+        }
+        FilterState created = new FilterState();
+        return Objects.requireNonNullElse(states.compareAndExchange(filter, null, created), created);
     }
 
     FetchFailures fetchFailures() {

@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.TopicNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,6 +115,9 @@ final class StepContext implements FilterContext {
 
     @Override
     public CompletionStage<Map<UUID, String>> topicNames(Collection<UUID> topicIds) {
+        if (topicIds.isEmpty()) {
+            return CompletableFuture.completedFuture(Collections.emptyMap());
+        }
         TopicNames names = state().topicNames();
         CompletableFuture<Map<UUID, String>> result = names.resolve(
                         topicIds, request -> send(Codecs.CATALOG, request, TopicNames.METADATA_VERSION))
