@@ -69,7 +69,7 @@ public final class MockBroker implements ScriptedBroker {
     private final ExecutorService threads = Threads.named("mock-broker");
     private final ClusterLock lock = new ClusterLock(threads);
     private final Clock clock = new Clock(lock);
-    private final Cluster cluster = new Cluster();
+    private final Cluster cluster;
     private final Topics topics;
     private final Placement placement;
     private final List<ApiHandler> behaviours;
@@ -79,6 +79,7 @@ public final class MockBroker implements ScriptedBroker {
     private final Exchanges exchanges;
 
     MockBroker(MockBrokerBuilder options) throws IOException {
+        cluster = new Cluster(options.isStrict());
         StaticConfig config = options.staticConfig();
         Connections connections = new Connections();
         topics = new Topics(cluster, new Storage(options.maxStoredBytes(), this::warn));

@@ -39,7 +39,8 @@ public final class MockBrokerBuilder {
     private int partitions = 1;
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
-    private boolean delaysAutoCreation;
+    private boolean isStrict;
+    private @Nullable Boolean delaysAutoCreation;
     private ReleaseCap release = ReleaseCap.DEFAULT;
     private final Map<String, String> configs = new HashMap<>();
 
@@ -66,8 +67,12 @@ public final class MockBrokerBuilder {
         return createsOnDemand;
     }
 
+    boolean isStrict() {
+        return isStrict;
+    }
+
     boolean delaysAutoCreation() {
-        return delaysAutoCreation;
+        return delaysAutoCreation == null ? isStrict : delaysAutoCreation;
     }
 
     ReleaseCap release() {
@@ -146,10 +151,16 @@ public final class MockBrokerBuilder {
 
     /**
      * Sets whether the Metadata request that auto-creates a topic gets UNKNOWN_TOPIC_OR_PARTITION for it, as from Kafka. The
-     * next request finds the topic. False by default, which saves clients a retry.
+     * next request finds the topic. False by default, which saves clients a retry, and true with {@link #strict}.
      */
     public MockBrokerBuilder delayAutoCreation(boolean enabled) {
         delaysAutoCreation = enabled;
+        return this;
+    }
+
+    /** Turns off conveniences that can hide bugs; false by default. Auto-creation is then delayed, as in Kafka. */
+    public MockBrokerBuilder strict(boolean enabled) {
+        isStrict = enabled;
         return this;
     }
 

@@ -21,8 +21,17 @@ public final class Cluster {
     private final NavigableMap<Integer, Node> running = new TreeMap<>();
     private final Map<Key, Integer> moved = new HashMap<>();
 
+    private final boolean isStrict;
+
     /** Creates a cluster without brokers. */
-    public Cluster() {}
+    public Cluster(boolean isStrict) {
+        this.isStrict = isStrict;
+    }
+
+    /** Returns whether the conveniences that differ from Kafka are turned off. */
+    public boolean isStrict() {
+        return isStrict;
+    }
 
     /** Returns the cluster id. */
     public String id() {

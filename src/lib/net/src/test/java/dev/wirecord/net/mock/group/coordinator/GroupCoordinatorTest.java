@@ -36,7 +36,7 @@ class GroupCoordinatorTest {
 
     private final ClusterLock lock = new ClusterLock(task -> new Thread(task).start());
     private final Clock clock = new Clock(lock);
-    private final Cluster cluster = new Cluster();
+    private final Cluster cluster = new Cluster(false);
     private final Topics topics = new Topics(cluster, new Storage(1000, warning -> {}));
     private final GroupCoordinator coordinator = new GroupCoordinator(
             cluster,
