@@ -1,5 +1,6 @@
 package dev.wirecord.netty;
 
+import dev.wirecord.net.internal.limits.ThrottledLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -19,6 +20,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
-    private static final ThrottledLog CLIENT_LOG = new ThrottledLog(KafkaRelay.class);
-    private static final ThrottledLog BROKER_LOG = new ThrottledLog(KafkaRelay.class);
+    private static final ThrottledLog LOG = new ThrottledLog(KafkaRelay.class, Duration.ofSeconds(1));
 
     private final Bootstrap template;
     private final SocketAddress address;
@@ -141,7 +142,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         });
         return bootstrap.connect().addListener(connected -> {
             if (!connected.isSuccess()) {
-                BROKER_LOG.log(Level.WARNING, "Cannot connect to the broker " + address, connected.cause());
+                LOG.logOneLine(Level.WARNING, "broker", "Cannot connect to the broker " + address, connected.cause());
                 var unused = client.close();
             }
         });
@@ -204,8 +205,9 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext client, Throwable cause) {
-        CLIENT_LOG.log(
+        LOG.logOneLine(
                 levelOf(cause),
+                "client",
                 "Closing the connection from " + client.channel().remoteAddress(),
                 cause);
         // After a failure of the client's stream, the filter handler finishes the earlier requests and then closes.
@@ -260,7 +262,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext broker, Throwable cause) {
             Level level = cause instanceof ClosedChannelException ? Level.DEBUG : Level.WARNING;
-            BROKER_LOG.log(level, "Closing the connection to the broker " + address, cause);
+            LOG.logOneLine(level, "broker", "Closing the connection to the broker " + address, cause);
             var unused = broker.close();
         }
     }

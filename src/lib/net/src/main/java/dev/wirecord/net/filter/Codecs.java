@@ -8,6 +8,8 @@ import dev.wirecord.entity.Entities;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.limits.ThrottledLog;
+import java.time.Duration;
 
 /**
  * The thread-safe helpers that all connections of a chain share.
@@ -22,7 +24,7 @@ record Codecs(
         ErrorResponses errors,
         Entities requestEntities,
         Entities entities,
-        FailureLog log) {
+        ThrottledLog log) {
 
     /**
      * The most elements or entities of one request that become objects. Each can take one byte in the frame and about a
@@ -49,7 +51,7 @@ record Codecs(
                 new ErrorResponses(registry),
                 entities.withMaxEntities(MAX_ELEMENTS),
                 entities,
-                new FailureLog(System::nanoTime));
+                new ThrottledLog(FilterCall.class, Duration.ofMinutes(1)));
     }
 
     boolean knows(RequestId id) {

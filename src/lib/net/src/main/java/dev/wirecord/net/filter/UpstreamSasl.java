@@ -9,6 +9,7 @@ import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.authentication.ClientAuthenticator;
+import dev.wirecord.net.internal.limits.ThrottledLog;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.lang.System.Logger.Level;
@@ -92,7 +93,7 @@ final class UpstreamSasl implements Filter {
                 : state != State.FAILED;
     }
 
-    private CompletionStage<?> authenticate(StepContext context, FailureLog log) {
+    private CompletionStage<?> authenticate(StepContext context, ThrottledLog log) {
         boolean isRenewal = state == State.AUTHENTICATED;
         state = State.FAILED;
         long delay = notBefore - System.nanoTime();
@@ -138,7 +139,7 @@ final class UpstreamSasl implements Filter {
         });
     }
 
-    private static void logFailure(FailureLog log, FilterContext context, Throwable cause) {
+    private static void logFailure(ThrottledLog log, FilterContext context, Throwable cause) {
         boolean isExpected = cause instanceof SaslException || cause instanceof EarlyResult;
         log.log(
                 Level.WARNING,

@@ -1,4 +1,4 @@
-/** What the transports of this module and of wirecord-netty share to bound their memory. */
+/** The limits on memory and logging that this module shares with wirecord-netty. */
 @NullMarked
 package dev.wirecord.net.internal.limits;
 
