@@ -3,9 +3,11 @@ package dev.wirecord.net.mock.topic;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Computes the replica assignments of new partitions, each with the preferred leader first. */
 public final class Placement {
@@ -19,6 +21,9 @@ public final class Placement {
     private final Cluster cluster;
     private final int partitions;
     private final int replicationFactor;
+
+    /** The number of topics placed since the last reset. */
+    private long placed;
 
     /** Creates a placement with the brokers' num.partitions and default.replication.factor. */
     public Placement(Cluster cluster, int partitions, int replicationFactor) {
@@ -43,15 +48,17 @@ public final class Placement {
      * @throws ApiErrorException if the partition count is invalid
      */
     public List<List<Integer>> spread(int count) {
-        return spread(count, DEFAULT);
+        return spread(count, DEFAULT, false);
     }
 
     /**
-     * Assigns a new topic.
+     * Assigns a new topic. In a strict cluster, each topic starts one broker after the previous one. Kafka starts at a random
+     * broker, which would make test runs differ.
      *
+     * @param isTrial whether the request only validates, so that the next topic gets the same assignment
      * @throws ApiErrorException if there are too few brokers, or the partition count is invalid
      */
-    List<List<Integer>> spread(int count, int replicas) {
+    List<List<Integer>> spread(int count, int replicas, boolean isTrial) {
         int brokers = cluster.brokers().size();
         if (replicas == 0 || replicas < DEFAULT || replicas > brokers) {
             throw new ApiErrorException(
@@ -63,17 +70,41 @@ public final class Placement {
             throw new ApiErrorException(
                     KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
         }
-        return spread(0, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
+        // The first topic skips broker 1, which is also the first bootstrap address and the controller.
+        long first = cluster.isStrict() ? placed + 1 : 0;
+        if (!isTrial) {
+            placed++;
+        }
+        return assign(first, count == DEFAULT ? partitions : count, replicas == DEFAULT ? replicationFactor : replicas);
     }
 
-    /** Assigns the partitions from an index on, spreading their leaders evenly. */
-    List<List<Integer>> spread(int first, int count, int replicas) {
-        List<Integer> brokers = cluster.brokers();
-        return IntStream.range(first, first + count)
-                .mapToObj(index -> IntStream.range(index, index + replicas)
-                        .mapToObj(place -> brokers.get(place % brokers.size()))
+    /** Assigns more partitions of a topic. */
+    List<List<Integer>> extend(Topic topic, int count) {
+        List<Integer> replicas = topic.partitions().get(0).replicas();
+        int start = cluster.isStrict() ? cluster.running(cluster.brokers()).indexOf(replicas.get(0)) : 0;
+        return assign(Math.max(0, start) + (long) topic.partitions().size(), count, replicas.size());
+    }
+
+    /** Spreads leaders evenly over the running brokers. As in Kafka, stopped ones get a replica only if too few are running. */
+    List<List<Integer>> assign(long first, int count, int replicas) {
+        List<Integer> running = cluster.running(cluster.brokers());
+        List<Integer> stopped = new ArrayList<>(cluster.brokers());
+        stopped.removeAll(running);
+        return LongStream.range(first, first + count)
+                .mapToObj(index -> Stream.concat(rotate(running, index), rotate(stopped, index))
+                        .limit(replicas)
                         .toList())
                 .toList();
+    }
+
+    private static Stream<Integer> rotate(List<Integer> brokers, long first) {
+        return LongStream.range(first, first + brokers.size())
+                .mapToObj(place -> brokers.get((int) (place % brokers.size())));
+    }
+
+    /** Restarts the rotation of leaders. */
+    void reset() {
+        placed = 0;
     }
 
     /**

@@ -57,6 +57,7 @@ public final class TopicAdmin implements ApiHandler {
     @Override
     public void reset() {
         topics.all().forEach(topics::delete);
+        placement.reset();
     }
 
     private CreateTopicsResponse create(CreateTopicsRequest request, MockRequestContext context) {
@@ -104,7 +105,7 @@ public final class TopicAdmin implements ApiHandler {
                         KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + requested.name() + "\" already exists");
             }
             Map<String, String> configs = configs(requested);
-            List<List<Integer>> replicas = replicas(requested);
+            List<List<Integer>> replicas = replicas(requested, isTrial);
             result.topicId(
                     isTrial
                             ? UUID.randomUUID()
@@ -127,9 +128,9 @@ public final class TopicAdmin implements ApiHandler {
         }
     }
 
-    private List<List<Integer>> replicas(CreatableTopic requested) {
+    private List<List<Integer>> replicas(CreatableTopic requested, boolean isTrial) {
         if (requested.assignments().isEmpty()) {
-            return placement.spread(requested.numPartitions(), requested.replicationFactor());
+            return placement.spread(requested.numPartitions(), requested.replicationFactor(), isTrial);
         }
         if (requested.numPartitions() != Placement.DEFAULT || requested.replicationFactor() != Placement.DEFAULT) {
             throw new ApiErrorException(
@@ -201,8 +202,7 @@ public final class TopicAdmin implements ApiHandler {
         }
         requireWithinLimit(more);
         if (requested.assignments() == null) {
-            return placement.spread(
-                    before, more, topic.partitions().get(0).replicas().size());
+            return placement.extend(topic, more);
         }
         List<List<Integer>> chosen = requested.assignments().stream()
                 .map(CreatePartitionsAssignment::brokerIds)
