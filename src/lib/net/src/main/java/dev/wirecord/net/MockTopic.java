@@ -180,7 +180,7 @@ public final class MockTopic {
             Topic topic = topics.findOrCreate(name, placement);
             Partition target =
                     partition(topic, partitioner.applyAsInt(topic.partitions().size()));
-            accept(() -> target.log().append(batch, topic.settings(), clock.millis()));
+            accept(() -> target.log().append(batch, topic.settings(target), clock.millis()));
             target.changed();
         });
         return this;

@@ -6,7 +6,6 @@ import static dev.wirecord.net.mock.config.ConfigDefinition.words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 
 /** The broker configs that apply to the mock. Kafka has hundreds more, for hosts, disks and replication. */
 final class BrokerConfigDefinitions {
@@ -29,10 +28,6 @@ final class BrokerConfigDefinitions {
             number("follower.replication.throttled.rate", null, ConfigType.LONG, null, 0),
             number("replica.alter.log.dirs.io.max.bytes.per.second", null, ConfigType.LONG, null, 0));
 
-    /** If these are unset, brokers fall back to the configs in hours or minutes. */
-    static final Set<String> WITHOUT_DEFAULT =
-            Set.of("log.flush.interval.ms", "log.retention.ms", "log.roll.jitter.ms", "log.roll.ms");
-
     private static final List<ConfigDefinition> FIXED = List.of(
             words("advertised.listeners", null, ConfigType.LIST, null),
             words("authorizer.class.name", null, ConfigType.STRING, ""),
@@ -43,11 +38,11 @@ final class BrokerConfigDefinitions {
             words("group.consumer.assignors", null, ConfigType.LIST, "uniform,range"),
             words("group.coordinator.rebalance.protocols", null, ConfigType.LIST, "classic,consumer"),
             words("group.share.assignors", null, ConfigType.LIST, "simple"),
-            words("listeners", null, ConfigType.LIST, null),
+            words("listeners", null, ConfigType.LIST, "PLAINTEXT://:9092"),
             words("log.cleaner.enable", null, ConfigType.BOOLEAN, "false"),
             words("log.dirs", null, ConfigType.LIST, null),
             number("log.retention.hours", null, ConfigType.INT, "168", -1),
-            number("node.id", null, ConfigType.INT, "-1", 0),
+            number("node.id", null, ConfigType.INT, null, 0),
             number("offset.metadata.max.bytes", null, ConfigType.INT, "4096", 0),
             words("process.roles", null, ConfigType.LIST, "broker,controller"),
             words("sasl.enabled.mechanisms", null, ConfigType.LIST, ""),

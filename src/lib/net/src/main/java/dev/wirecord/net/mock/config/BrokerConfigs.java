@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The broker configs. Tuning configs are stored without effect, and topics inherit the cluster-wide defaults. All other
- * configs are read-only.
+ * The broker configs. Tuning configs are stored without effect, and topics inherit their defaults from the
+ * cluster or from the broker that leads a partition. All other configs are read-only.
  */
 public final class BrokerConfigs implements Configured {
 
@@ -36,7 +36,7 @@ public final class BrokerConfigs implements Configured {
      *
      * @param protocol the security protocol, such as "PLAINTEXT"
      * @param common the static configs of all brokers
-     * @param topics receives the cluster-wide defaults
+     * @param topics receives the defaults
      */
     public BrokerConfigs(
             Cluster cluster,
@@ -58,7 +58,18 @@ public final class BrokerConfigs implements Configured {
     }
 
     private void updateTopics() {
-        topics.accept(new BrokerDefaults(changed.getOrDefault(ALL, Map.of()), common));
+        topics.accept(over(common));
+    }
+
+    /** Returns the dynamic configs on top of static ones. */
+    private BrokerDefaults over(Map<String, String> atStart) {
+        Map<Integer, Map<String, String>> perBroker = new HashMap<>();
+        changed.forEach((name, values) -> {
+            if (!name.equals(ALL)) {
+                perBroker.put(Integer.valueOf(name), values);
+            }
+        });
+        return new BrokerDefaults(perBroker, changed.getOrDefault(ALL, Map.of()), atStart);
     }
 
     /** Returns config definitions by the names of their broker defaults. */
@@ -114,32 +125,41 @@ public final class BrokerConfigs implements Configured {
     }
 
     private void requireChangeable(String broker, String name) {
-        boolean isForTopics = topicDefaults.containsKey(name);
-        if (BrokerConfigDefinitions.isTuning(definitions.find(name)) || (isForTopics && broker.equals(ALL))) {
+        if (name.equals("min.insync.replicas") && !broker.equals(ALL)) {
+            // Kafka rejects this since it has eligible leader replicas (KIP-966).
+            throw new ApiErrorException(
+                    KafkaError.INVALID_CONFIG, name + " cannot be set per broker, only for the cluster or a topic");
+        }
+        if (isDynamic(definitions.find(name))) {
             return;
         }
         ConfigDefinition ofGroups = groupDefaults.get(name);
         throw new ApiErrorException(
                 KafkaError.INVALID_REQUEST,
                 "The mock cannot change " + name
-                        + (isForTopics
-                                ? " per broker, only as a cluster-wide default."
-                                : ofGroups == null ? "." : ". Set the group config " + ofGroups.name() + " instead."));
+                        + (ofGroups == null ? "." : ". Set the group config " + ofGroups.name() + " instead."));
+    }
+
+    private boolean isDynamic(ConfigDefinition definition) {
+        return BrokerConfigDefinitions.isTuning(definition) || topicDefaults.containsKey(definition.name());
     }
 
     @Override
     public List<Setting> describe(String name, MockRequestContext context) {
         Map<String, String> own = values(name, context);
-        Map<String, String> ofAll = changed.getOrDefault(ALL, Map.of());
         if (name.equals(ALL)) {
             return definitions.all().stream()
-                    .filter(definition -> ofAll.containsKey(definition.name()))
-                    .map(definition -> describe(definition, Map.of(), ofAll, Map.of()))
+                    .filter(definition -> own.containsKey(definition.name()))
+                    .map(definition -> describe(
+                            definition,
+                            List.of(new Setting.Origin(
+                                    definition.name(), own.get(definition.name()), Setting.FROM_ALL_BROKERS))))
                     .toList();
         }
-        Map<String, String> started = started(cluster.running(context.broker()).orElse(Node.NONE));
+        BrokerDefaults configs = over(started(cluster.running(context.broker()).orElse(Node.NONE)));
         return definitions.all().stream()
-                .map(definition -> describe(definition, own, ofAll, started))
+                .map(definition -> describe(
+                        definition, configs.origins(context.broker(), definition.name(), definition.defaultValue())))
                 // As in Kafka, replication throttles are listed only if they are set.
                 .filter(setting -> setting.value() != null || !BrokerConfigDefinitions.isTuning(setting.definition()))
                 .toList();
@@ -155,30 +175,9 @@ public final class BrokerConfigs implements Configured {
         return started;
     }
 
-    private Setting describe(
-            ConfigDefinition definition,
-            Map<String, String> own,
-            Map<String, String> ofAll,
-            Map<String, String> started) {
-        List<Setting.Origin> origins = new ArrayList<>();
-        add(origins, definition, own, ResourceType.BROKER.source());
-        add(origins, definition, ofAll, Setting.FROM_ALL_BROKERS);
-        add(origins, definition, started, Setting.STATIC_BROKER_CONFIG);
-        if (definition.defaultValue() != null) {
-            origins.add(new Setting.Origin(definition.name(), definition.defaultValue(), Setting.DEFAULT));
-        }
-        String value = origins.isEmpty() ? null : origins.get(0).value();
-        boolean canChange =
-                BrokerConfigDefinitions.isTuning(definition) || topicDefaults.containsKey(definition.name());
-        return new Setting(definition, value, !canChange, origins);
-    }
-
-    private static void add(
-            List<Setting.Origin> origins, ConfigDefinition definition, Map<String, String> values, byte source) {
-        String value = values.get(definition.name());
-        if (value != null) {
-            origins.add(new Setting.Origin(definition.name(), value, source));
-        }
+    private Setting describe(ConfigDefinition definition, List<Setting.Origin> origins) {
+        return new Setting(
+                definition, origins.isEmpty() ? null : origins.get(0).value(), !isDynamic(definition), origins);
     }
 
     @Override

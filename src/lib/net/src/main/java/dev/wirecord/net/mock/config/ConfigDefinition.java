@@ -49,8 +49,7 @@ public record ConfigDefinition(
 
     /** Returns the definition of this config's broker default. */
     ConfigDefinition ofBroker() {
-        String value =
-                BrokerConfigDefinitions.WITHOUT_DEFAULT.contains(requireNonNull(brokerName)) ? null : defaultValue;
+        String value = BrokerDefaults.hasFallback(requireNonNull(brokerName)) ? null : defaultValue;
         return new ConfigDefinition(brokerName, null, type, value, smallest, largest, allowed);
     }
 

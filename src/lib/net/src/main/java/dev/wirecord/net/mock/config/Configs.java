@@ -157,7 +157,7 @@ public final class Configs implements ApiHandler {
                                     duplicates,
                                     request.validateOnly(),
                                     context,
-                                    kind -> values(resource));
+                                    kind -> values(kind, resource));
                             return new AlterConfigsResponse_AlterConfigsResourceResponseBuilder()
                                     .resourceType(resource.resourceType())
                                     .resourceName(resource.resourceName())
@@ -169,7 +169,10 @@ public final class Configs implements ApiHandler {
                 .build();
     }
 
-    private static Map<String, String> values(AlterConfigsRequest.AlterConfigsResource resource) {
+    private static Map<String, String> values(Configured kind, AlterConfigsRequest.AlterConfigsResource resource) {
+        if (kind.type() == ResourceType.BROKER_LOGGER) {
+            throw new ApiErrorException(KafkaError.INVALID_REQUEST, "broker loggers require IncrementalAlterConfigs");
+        }
         Map<String, String> values = new HashMap<>();
         for (AlterConfigsRequest.AlterableConfig config : resource.configs()) {
             if (config.value() == null) {

@@ -49,7 +49,7 @@ public interface Configured {
     default List<Setting> describe(String name, MockRequestContext context) {
         Map<String, String> values = values(name, context);
         return definitions().all().stream()
-                .map(definition -> Setting.of(type(), definition, values, inherited()))
+                .map(definition -> Setting.of(type(), definition, values, inherited(), context.broker()))
                 .toList();
     }
 }

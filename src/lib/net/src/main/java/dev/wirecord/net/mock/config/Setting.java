@@ -38,9 +38,14 @@ public record Setting(ConfigDefinition definition, @Nullable String value, boole
      *
      * @param own the configs set on the resource
      * @param ofBrokers the broker defaults, by their broker names
+     * @param broker the id of the broker that describes the resource
      */
     public static Setting of(
-            ResourceType owner, ConfigDefinition definition, Map<String, String> own, BrokerDefaults ofBrokers) {
+            ResourceType owner,
+            ConfigDefinition definition,
+            Map<String, String> own,
+            BrokerDefaults ofBrokers,
+            int broker) {
         List<Origin> origins = new ArrayList<>();
         String value = own.get(definition.name());
         if (value != null) {
@@ -48,26 +53,13 @@ public record Setting(ConfigDefinition definition, @Nullable String value, boole
         }
         String brokerName = definition.brokerName();
         if (brokerName != null) {
-            String inherited = ofBrokers.dynamic().get(brokerName);
-            if (inherited != null) {
-                origins.add(new Origin(brokerName, inherited, FROM_ALL_BROKERS));
-            }
-            String atStart = ofBrokers.atStart().get(brokerName);
-            if (atStart != null) {
-                origins.add(new Origin(brokerName, atStart, STATIC_BROKER_CONFIG));
-            }
-            if (!BrokerConfigDefinitions.WITHOUT_DEFAULT.contains(brokerName)) {
-                origins.add(new Origin(brokerName, definition.defaultValue(), DEFAULT));
-            }
+            origins.addAll(ofBrokers.origins(broker, brokerName, definition.defaultValue()));
+            value = value == null ? ofBrokers.get(broker, brokerName) : value;
         } else if (owner == ResourceType.GROUP) {
             // Kafka lists such defaults for groups, but not for topics.
             origins.add(new Origin(definition.name(), definition.defaultValue(), DEFAULT));
         }
-        return new Setting(
-                definition,
-                origins.isEmpty() ? definition.defaultValue() : origins.get(0).value(),
-                false,
-                origins);
+        return new Setting(definition, value == null ? definition.defaultValue() : value, false, origins);
     }
 
     /** Returns the config source for DescribeConfigs. */

@@ -198,7 +198,7 @@ public final class OffsetLookup implements ApiHandler {
             String topic, DeleteRecordsPartition requested, MockRequestContext context) {
         Optional<Partition> partition = find(topic, requested.partitionIndex());
         KafkaError error = Topic.isInternal(topic) ? KafkaError.INVALID_TOPIC_EXCEPTION : check(partition, context, -1);
-        if (error == KafkaError.NONE && topics.find(topic).orElseThrow().isOnlyCompacted()) {
+        if (error == KafkaError.NONE && topics.find(topic).orElseThrow().isOnlyCompacted(context.broker())) {
             error = KafkaError.POLICY_VIOLATION;
         }
         OptionalLong start = error == KafkaError.NONE

@@ -173,7 +173,7 @@ public final class ProduceHandler implements ApiHandler {
         try {
             requireReplicas(topic, partition, acks);
             BatchCheck.requireNew(batch);
-            Append append = partition.log().append(records, topic.settings(), clock.millis());
+            Append append = partition.log().append(records, topic.settings(partition), clock.millis());
             partition.changed();
             return new ProduceResponse_PartitionProduceResponseBuilder()
                     .index(partition.index())

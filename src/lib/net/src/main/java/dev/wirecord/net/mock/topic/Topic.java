@@ -1,5 +1,8 @@
 package dev.wirecord.net.mock.topic;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.wirecord.net.mock.config.BrokerDefaults;
 import dev.wirecord.net.mock.log.LogSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +20,14 @@ public final class Topic {
     private final String name;
     private final UUID id = UUID.randomUUID();
     private Map<String, String> configs;
-    private Map<String, String> inherited;
-    private LogSettings settings;
+    private BrokerDefaults inherited;
+
+    /** The log settings of the brokers with configs of their own, and those of all others. */
+    private Map<Integer, LogSettings> settings;
+
     private List<Partition> partitions;
 
-    Topic(String name, Map<String, String> configs, Map<String, String> inherited, List<Partition> partitions) {
+    Topic(String name, Map<String, String> configs, BrokerDefaults inherited, List<Partition> partitions) {
         this.name = name;
         this.configs = Map.copyOf(configs);
         this.inherited = inherited;
@@ -58,26 +64,36 @@ public final class Topic {
     }
 
     /** Replaces the broker defaults that apply to configs without an override. */
-    void inherit(Map<String, String> newInherited) {
+    void inherit(BrokerDefaults newInherited) {
         inherited = newInherited;
         settings = settings(configs, newInherited);
     }
 
-    private static LogSettings settings(Map<String, String> own, Map<String, String> inherited) {
-        Map<String, String> all = new HashMap<>(inherited);
-        all.putAll(own);
-        return TopicConfigDefinitions.settings(all);
+    private static Map<Integer, LogSettings> settings(Map<String, String> own, BrokerDefaults inherited) {
+        Map<Integer, LogSettings> byBroker = new HashMap<>();
+        byBroker.put(
+                BrokerDefaults.ANY_BROKER, TopicConfigDefinitions.settings(own, inherited, BrokerDefaults.ANY_BROKER));
+        for (int broker : inherited.perBroker().keySet()) {
+            byBroker.put(broker, TopicConfigDefinitions.settings(own, inherited, broker));
+        }
+        return byBroker;
     }
 
-    /** Returns the effective log configs. */
+    /** Returns the log configs without those of single brokers, for decisions that the controller makes. */
     public LogSettings settings() {
-        return settings;
+        return requireNonNull(settings.get(BrokerDefaults.ANY_BROKER));
     }
 
-    /** Returns whether compaction is its only cleanup policy. */
-    public boolean isOnlyCompacted() {
-        String policy = configs.getOrDefault("cleanup.policy", inherited.getOrDefault("cleanup.policy", "delete"));
-        return settings.isCompacted() && !policy.contains("delete");
+    /** Returns the log configs that the leader of a partition applies. */
+    public LogSettings settings(Partition partition) {
+        LogSettings own = settings.get(partition.leader().broker());
+        return own == null ? settings() : own;
+    }
+
+    /** Returns whether compaction is its only cleanup policy on a broker. */
+    public boolean isOnlyCompacted(int broker) {
+        String policy = configs.getOrDefault("cleanup.policy", inherited.get(broker, "log.cleanup.policy"));
+        return policy != null && policy.contains("compact") && !policy.contains("delete");
     }
 
     /** Returns the partitions, ordered by index. */

@@ -68,7 +68,7 @@ public final class TopicAdmin implements ApiHandler {
                 .sum();
         return new CreateTopicsResponseBuilder()
                 .topics(Duplicates.keepLast(request.topics(), CreatableTopic::name).stream()
-                        .map(topic -> create(topic, duplicates, partitions, request.validateOnly()))
+                        .map(topic -> create(topic, duplicates, partitions, request.validateOnly(), context.broker()))
                         .toList())
                 .build();
     }
@@ -88,7 +88,7 @@ public final class TopicAdmin implements ApiHandler {
     }
 
     private CreatableTopicResult create(
-            CreatableTopic requested, Set<String> duplicates, long requestedPartitions, boolean isTrial) {
+            CreatableTopic requested, Set<String> duplicates, long requestedPartitions, boolean isTrial, int broker) {
         CreateTopicsResponse_CreatableTopicResultBuilder result = new CreateTopicsResponse_CreatableTopicResultBuilder()
                 .name(requested.name())
                 .errorMessage(null);
@@ -113,7 +113,8 @@ public final class TopicAdmin implements ApiHandler {
             return result.numPartitions(replicas.size())
                     .replicationFactor((short) replicas.get(0).size())
                     .configs(TopicConfigDefinitions.ALL.all().stream()
-                            .map(definition -> Setting.of(ResourceType.TOPIC, definition, configs, topics.ofBrokers()))
+                            .map(definition ->
+                                    Setting.of(ResourceType.TOPIC, definition, configs, topics.ofBrokers(), broker))
                             .map(setting -> new CreateTopicsResponse_CreatableTopicConfigsBuilder()
                                     .name(setting.definition().name())
                                     .value(setting.value())

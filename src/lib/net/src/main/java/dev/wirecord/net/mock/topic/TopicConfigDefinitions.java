@@ -91,16 +91,16 @@ public final class TopicConfigDefinitions {
 
     private TopicConfigDefinitions() {}
 
-    /** Returns the broker defaults under their topic config names. */
-    static Map<String, String> inherited(BrokerDefaults ofBrokers) {
-        Map<String, String> inherited = new HashMap<>();
+    /** Derives the log settings on a broker from a topic's configs and the broker's defaults. */
+    static LogSettings settings(Map<String, String> own, BrokerDefaults ofBrokers, int broker) {
+        Map<String, String> all = new HashMap<>(own);
         for (ConfigDefinition definition : ALL.all()) {
-            String value = definition.brokerName() == null ? null : ofBrokers.get(definition.brokerName());
+            String value = definition.brokerName() == null ? null : ofBrokers.get(broker, definition.brokerName());
             if (value != null) {
-                inherited.put(definition.name(), value);
+                all.putIfAbsent(definition.name(), value);
             }
         }
-        return inherited;
+        return settings(all);
     }
 
     /**

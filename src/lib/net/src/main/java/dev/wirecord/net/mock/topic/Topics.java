@@ -54,8 +54,7 @@ public final class Topics {
     /** Sets the broker defaults, which apply to all topics without an override. */
     public void inherit(BrokerDefaults newOfBrokers) {
         ofBrokers = newOfBrokers;
-        Map<String, String> inherited = TopicConfigDefinitions.inherited(ofBrokers);
-        byName.values().forEach(topic -> topic.inherit(inherited));
+        byName.values().forEach(topic -> topic.inherit(ofBrokers));
     }
 
     /** Adds a listener that is called when topics or partitions are added or removed. */
@@ -76,7 +75,7 @@ public final class Topics {
     }
 
     private Topic add(String name, List<List<Integer>> replicas, Map<String, String> configs) {
-        Topic topic = new Topic(name, configs, TopicConfigDefinitions.inherited(ofBrokers()), partitions(0, replicas));
+        Topic topic = new Topic(name, configs, ofBrokers, partitions(0, replicas));
         if (byName.containsKey(name)) {
             throw new ApiErrorException(KafkaError.TOPIC_ALREADY_EXISTS, "topic \"" + name + "\" already exists");
         }
@@ -133,7 +132,7 @@ public final class Topics {
     public void retain(long now) {
         for (Topic topic : all()) {
             for (Partition partition : topic.partitions()) {
-                partition.log().retain(topic.settings(), now);
+                partition.log().retain(topic.settings(partition), now);
                 partition.changed();
             }
         }

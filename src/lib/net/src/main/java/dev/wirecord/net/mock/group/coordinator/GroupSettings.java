@@ -22,7 +22,7 @@ final class GroupSettings {
                 ResourceType.GROUP,
                 GroupConfigDefinitions.ALL,
                 values -> GroupConfigDefinitions.check(values, brokers),
-                new BrokerDefaults(Map.of(), brokers.values()));
+                new BrokerDefaults(Map.of(), Map.of(), brokers.values()));
     }
 
     /** Returns the settings of all classic groups. */
