@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class MockBrokerBuilder {
+
+    private static final String MAX_REQUEST_BYTES = "socket.request.max.bytes";
+    private static final String MAX_IDLE_MS = "connections.max.idle.ms";
 
     private int brokers = 1;
     private int partitions = 1;
@@ -111,8 +115,6 @@ public final class MockBrokerBuilder {
         Map<String, String> values = new HashMap<>(Map.of(
                 "auto.create.topics.enable",
                 String.valueOf(createsOnDemand),
-                "default.replication.factor",
-                String.valueOf(Placement.usualReplicas(brokers)),
                 "log.dirs",
                 PartitionListing.LOG_DIR,
                 "num.partitions",
@@ -121,6 +123,13 @@ public final class MockBrokerBuilder {
                 users == null ? "" : String.join(",", users.mechanisms()),
                 "ssl.client.auth",
                 wantsCertificates ? "required" : "none"));
+        for (String name : StaticConfig.REPLICATION_FACTORS) {
+            values.put(name, String.valueOf(Placement.usualReplicas(brokers)));
+        }
+        if (brokers == 1) {
+            values.put("share.coordinator.state.topic.min.isr", "1");
+            values.put("transaction.state.log.min.isr", "1");
+        }
         values.putAll(configs);
         StaticConfig config = new StaticConfig(values);
         if (!configs.isEmpty()) {
@@ -179,12 +188,19 @@ public final class MockBrokerBuilder {
      *   <li>{@code num.partitions} and {@code auto.create.topics.enable}, which are the same as {@link #partitions(int)} and
      *       {@link #autoCreateTopics}, and {@code default.replication.factor} (by default 3, or the number of brokers if that is
      *       lower)
-     *   <li>the broker defaults of topic configs, such as {@code message.max.bytes} and {@code log.retention.ms}
+     *   <li>the broker defaults of topic configs, such as {@code message.max.bytes} and {@code log.retention.ms}, also in
+     *       hours or minutes where Kafka has such a config
+     *   <li>the partition count, replication factor, segment size and {@code min.isr} of the internal topics, such as {@code
+     *       offsets.topic.replication.factor} and {@code transaction.state.log.min.isr}
+     *   <li>{@code socket.request.max.bytes} and {@code connections.max.idle.ms}, which are the same as {@link
+     *       #maxRequestBytes} and {@link #idleTimeout}
+     *   <li>common configs of threads, buffers and replica fetchers, such as {@code num.io.threads}, which have no effect
+     *   <li>values that the mock satisfies anyway, such as {@code delete.topic.enable=true}
      * </ul>
      *
      * <p>As in Kafka, a value must be within its bounds, which {@link #start} checks.
      *
-     * @throws IllegalArgumentException if the config is not supported, or the value is invalid
+     * @throws IllegalArgumentException if the config is not supported, or the value is invalid or would not be honored
      */
     public MockBrokerBuilder config(String name, String value) {
         String parsed = StaticConfig.parse(
@@ -194,6 +210,15 @@ public final class MockBrokerBuilder {
         switch (name) {
             case "num.partitions" -> partitions = Integer.parseInt(parsed);
             case "auto.create.topics.enable" -> createsOnDemand = Boolean.parseBoolean(parsed);
+            case MAX_REQUEST_BYTES -> maxRequestBytes(Integer.parseInt(parsed));
+            case MAX_IDLE_MS -> {
+                // Kafka disables the timeout for a negative value.
+                long millis = Long.parseLong(parsed);
+                limits = millis < 0
+                        ? limits.withoutIdleTimeout()
+                        : limits.withIdleTimeout(Duration.ofMillis(Math.max(1, millis)));
+                configs.put(name, parsed);
+            }
             default -> configs.put(name, parsed);
         }
         return this;
@@ -276,6 +301,7 @@ public final class MockBrokerBuilder {
      */
     public MockBrokerBuilder maxRequestBytes(int bytes) {
         limits = limits.withMaxRequestBytes(bytes);
+        configs.put(MAX_REQUEST_BYTES, String.valueOf(bytes));
         return this;
     }
 
@@ -308,6 +334,7 @@ public final class MockBrokerBuilder {
      */
     public MockBrokerBuilder idleTimeout(Duration timeout) {
         limits = limits.withIdleTimeout(timeout);
+        configs.put(MAX_IDLE_MS, String.valueOf(TimeUnit.MILLISECONDS.convert(timeout)));
         return this;
     }
 

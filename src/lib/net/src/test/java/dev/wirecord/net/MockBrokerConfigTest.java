@@ -15,16 +15,25 @@ import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.record.RecordBatchBuilder;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,6 +50,11 @@ class MockBrokerConfigTest {
     /** Static configs of the shared broker. */
     private static final Map<String, String> SHARED = Map.of(
             "group.initial.rebalance.delay.ms", "0",
+            "log.initial.task.delay.ms", "3600000",
+            "num.io.threads", "2",
+            "offsets.topic.num.partitions", "1",
+            "offsets.topic.replication.factor", "1",
+            "transaction.state.log.min.isr", "1",
             "group.consumer.heartbeat.interval.ms", "200",
             "group.consumer.min.heartbeat.interval.ms", "200",
             "group.share.heartbeat.interval.ms", "200",
@@ -84,6 +98,14 @@ class MockBrokerConfigTest {
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "static-configs");
         List<String> seen = new ArrayList<>();
         try (Admin admin = admin(servers)) {
+            for (String name : List.of(
+                    "num.io.threads",
+                    "offsets.topic.num.partitions",
+                    "offsets.topic.replication.factor",
+                    "transaction.state.log.min.isr")) {
+                seen.add(describe(admin, BROKER, name).toString());
+            }
+            seen.add(describe(admin, BROKER, "log.initial.task.delay.ms").value());
             for (String protocol : List.of("consumer", "share")) {
                 for (String name :
                         List.of("heartbeat.interval.ms", "min.heartbeat.interval.ms", "max.session.timeout.ms")) {
@@ -136,6 +158,118 @@ class MockBrokerConfigTest {
                 .partitionResponses()
                 .get(0)
                 .errorCode();
+    }
+
+    /** The configs that these tools set by default, without those of listeners and controllers. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            spring-kafka | delete.topic.enable=true group.initial.rebalance.delay.ms=0 offsets.topic.replication.factor=1 num.partitions=2
+            Kafka Streams | log.cleaner.dedupe.buffer.size=2097152 group.min.session.timeout.ms=0 offsets.topic.num.partitions=5 transaction.state.log.num.partitions=5 transaction.state.log.replication.factor=1 auto.create.topics.enable=true
+            Kafka Connect | auto.create.topics.enable=false log.cleaner.backoff.ms=100 log.cleaner.threads=1 log.cleaner.min.cleanable.ratio=0 connections.max.idle.ms=-1
+            Testcontainers | node.id=1 process.roles=broker,controller offsets.topic.num.partitions=1 transaction.state.log.min.isr=1 log.flush.interval.messages=9223372036854775807
+            share groups | group.coordinator.rebalance.protocols=classic,consumer,share share.coordinator.state.topic.replication.factor=1 share.coordinator.state.topic.min.isr=1
+            """)
+    void usualTestConfigsAreAcceptedAndDescribed(String tool, String configs) throws Exception {
+        Map<String, String> values = Arrays.stream(configs.split(" "))
+                .map(config -> config.split("=", 2))
+                .collect(Collectors.toMap(config -> config[0], config -> config[1]));
+        try (MockBroker kafka = builder(values).start();
+                Admin admin = admin(kafka.address())) {
+            for (Map.Entry<String, String> config : values.entrySet()) {
+                ConfigEntry described = describe(admin, BROKER, config.getKey());
+                assertEquals(config.getValue(), described.value(), tool);
+                assertEquals(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, described.source(), config.getKey());
+            }
+        }
+    }
+
+    @Test
+    void noValueIsAcceptedThatKafkasDefinitionRejects() {
+        List<String> values = List.of(
+                "",
+                "x",
+                "true",
+                "0.5",
+                "-3",
+                "-2",
+                "-1",
+                "0",
+                "1",
+                "2",
+                "10",
+                "18",
+                "23",
+                "32768",
+                "2147483647",
+                "2147483648");
+        List<String> invalid = new ArrayList<>();
+        int accepted = 0;
+        for (ConfigDef.ConfigKey key :
+                AbstractKafkaConfig.CONFIG_DEF.configKeys().values()) {
+            for (String value : values) {
+                try {
+                    MockBroker.builder().config(key.name, value);
+                    accepted++;
+                    new ConfigDef().define(key).parse(Map.of(key.name, value));
+                } catch (IllegalArgumentException rejectedByTheMock) {
+                    // Other tests check the messages.
+                } catch (ConfigException e) {
+                    invalid.add(key.name + "=" + value);
+                }
+            }
+        }
+        assertEquals(List.of(), invalid);
+        assertTrue(accepted > 500, "accepted only " + accepted);
+    }
+
+    /** The value and the missing synonyms are those of Kafka 4.4.0. */
+    @ParameterizedTest
+    @CsvSource({"5, , 18000000", "5, 2, 120000", "-7, , -1"})
+    void retentionFallsBackToMinutesAndHours(String hours, String minutes, String millis) throws Exception {
+        MockBrokerBuilder builder = MockBroker.builder().config("log.retention.hours", hours);
+        if (minutes != null) {
+            builder.config("log.retention.minutes", minutes);
+        }
+        try (MockBroker kafka = builder.start();
+                Admin admin = admin(kafka.address())) {
+            kafka.topic("orders").add("key", "value");
+            ConfigEntry retention =
+                    describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "orders"), "retention.ms");
+            kafka.advance(Duration.ofHours(6));
+
+            assertEquals(millis, retention.value());
+            assertEquals(List.of(), retention.synonyms());
+            assertEquals(
+                    millis.equals("-1") ? 1 : 0, kafka.topic("orders").records().size());
+        }
+    }
+
+    @Test
+    void socketConfigsSetTheLimits() throws Exception {
+        try (MockBroker kafka =
+                        builder(Map.of("socket.request.max.bytes", "1000")).start();
+                KafkaConnection client = MockRequests.connect(kafka, 1, "client")) {
+            kafka.topic("orders").create(1);
+            assertEquals(KafkaError.NONE.code(), produce(client, 500));
+            assertThrows(ExecutionException.class, () -> produce(client, 1000));
+        }
+        try (MockBroker kafka = builder(Map.of("connections.max.idle.ms", "50")).start();
+                Socket idle = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        Integer.parseInt(kafka.address().replaceAll(".*:", "")))) {
+            idle.setSoTimeout((int) MockRequests.TIMEOUT.toMillis());
+            assertEquals(-1, idle.getInputStream().read());
+        }
+    }
+
+    @Test
+    void aNodeIdIsRejectedForSeveralBrokers() {
+        assertEquals(
+                "node.id must not be set for 2 brokers, which the mock numbers from 1",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                builder(Map.of("node.id", "1")).brokers(2)::start)
+                        .getMessage());
     }
 
     @Test
@@ -244,9 +378,17 @@ class MockBrokerConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            num.io.threads | 2 | broker config num.io.threads is not supported by the mock
+            group.max.size | 2 | broker config group.max.size is not supported by the mock
+            listeners | PLAINTEXT://localhost:9092 | broker config listeners is not supported by the mock: it chooses its own ports; connect to MockBroker.address(), or set address(..) or --port
+            listener.name.external.plain.sasl.jaas.config | secret | broker config listener.name.external.plain.sasl.jaas.config is not supported by the mock: use sasl(..) or --sasl-users
+            delete.topic.enable | false | delete.topic.enable must be true, but was "false": the mock always deletes topics; inject TOPIC_DELETION_DISABLED with a rule
+            log.retention.check.interval.ms | 100 | log.retention.check.interval.ms must be at least 300000, but was "100": the mock applies retention only in MockBroker.advance; call that instead
+            group.coordinator.rebalance.protocols | classic | group.coordinator.rebalance.protocols must be classic,consumer or classic,consumer,share, but was "classic": the mock always has these protocols, and no streams groups; choose one with group.protocol on the client
+            node.id | 0 | node.id must be 1, but was "0": the mock numbers its brokers from 1; remove the config
+            offsets.topic.replication.factor | 3 | offsets.topic.replication.factor must be at most the number of brokers (1), but was 3
+            offsets.topic.replication.factor | 32768 | offsets.topic.replication.factor must be an integer from 1 to 32767, but was "32768"
             max.message.bytes | 2 | broker config max.message.bytes is not supported by the mock; use message.max.bytes
-            log.retention.hours | 2 | broker config log.retention.hours is not supported by the mock; use log.retention.ms
+            log.retention.hours | 0 | log.retention.hours must be positive, or -1 for no limit, but was 0
             share.session.timeout.ms | 2 | broker config share.session.timeout.ms is not supported by the mock; use group.share.session.timeout.ms
             num.partitions | 0 | num.partitions must be an integer from 1 to 2147483647, but was "0"
             message.max.bytes | 1MB | message.max.bytes must be an integer from 0 to 2147483647, but was "1MB"

@@ -159,7 +159,12 @@ class OptionsAgreeTest {
             "group.coordinator.rebalance.protocols",
             "log.cleaner.enable",
             "sasl.enabled.mechanisms",
+            // The mock moves leaders only on request.
+            "auto.leader.rebalance.enable",
             // The tests' broker is started with less than others.
+            "offsets.topic.num.partitions",
+            "share.coordinator.state.topic.num.partitions",
+            "transaction.state.log.num.partitions",
             "log.cleaner.dedupe.buffer.size",
             "num.io.threads",
             "num.network.threads");

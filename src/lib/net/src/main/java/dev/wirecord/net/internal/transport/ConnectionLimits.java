@@ -41,6 +41,11 @@ public record ConnectionLimits(int maxConnections, int maxRequestBytes, int maxI
         return new ConnectionLimits(maxConnections, maxRequestBytes, maxInFlightRequests, timeout);
     }
 
+    /** Returns these limits without an idle timeout. */
+    public ConnectionLimits withoutIdleTimeout() {
+        return new ConnectionLimits(maxConnections, maxRequestBytes, maxInFlightRequests, Duration.ZERO);
+    }
+
     private static int requirePositive(String name, int value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + " must be positive, but was " + value);

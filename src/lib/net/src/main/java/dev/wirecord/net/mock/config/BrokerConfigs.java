@@ -160,8 +160,7 @@ public final class BrokerConfigs implements Configured {
         return definitions.all().stream()
                 .map(definition -> describe(
                         definition, configs.origins(context.broker(), definition.name(), definition.defaultValue())))
-                // As in Kafka, replication throttles are listed only if they are set.
-                .filter(setting -> setting.value() != null || !BrokerConfigDefinitions.isTuning(setting.definition()))
+                .filter(setting -> setting.value() != null || !BrokerConfigDefinitions.isHidden(setting.definition()))
                 .toList();
     }
 

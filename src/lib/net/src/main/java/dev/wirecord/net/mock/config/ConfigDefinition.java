@@ -36,7 +36,7 @@ public record ConfigDefinition(
         return new ConfigDefinition(name, brokerName, type, value, smallest, Double.MAX_VALUE, Set.of());
     }
 
-    /** Defines a boolean, string or list config. */
+    /** Defines a boolean, string or list config, or one with a fixed set of values. */
     public static ConfigDefinition words(
             String name, @Nullable String brokerName, ConfigType type, @Nullable String value, String... allowed) {
         return new ConfigDefinition(name, brokerName, type, value, 0, 0, Set.of(allowed));
@@ -71,25 +71,33 @@ public record ConfigDefinition(
             case BOOLEAN -> value.equals("true") || value.equals("false");
             case STRING -> allowed.isEmpty() || allowed.contains(value);
             case LIST -> allowed.isEmpty() || allowed.containsAll(elements(value));
-            case INT, LONG, DOUBLE -> isNumber(value);
+            case SHORT, INT, LONG, DOUBLE -> allowed.isEmpty() ? isNumber(value) : allowed.contains(value);
         };
     }
 
     /** Describes the valid values, for an error message. */
     String expected() {
+        if (!allowed.isEmpty()) {
+            return (type == ConfigType.LIST ? "a list of " : "one of ") + new TreeSet<>(allowed);
+        }
         return switch (type) {
             case BOOLEAN -> "true or false";
-            case STRING -> "one of " + new TreeSet<>(allowed);
-            case LIST -> "a list of " + new TreeSet<>(allowed);
+            case STRING -> "a string";
+            case LIST -> "a comma-separated list";
+            case SHORT -> "an integer from " + (int) smallest + " to " + Short.MAX_VALUE;
             case INT -> "an integer from " + (int) smallest + " to " + (int) largest;
             case LONG -> "an integer from " + (long) smallest + " to " + (long) largest;
-            case DOUBLE -> "a number of at least " + smallest;
+            case DOUBLE ->
+                largest == Double.MAX_VALUE
+                        ? "a number of at least " + smallest
+                        : "a number from " + smallest + " to " + largest;
         };
     }
 
     private boolean isNumber(String value) {
         try {
             double number = switch (type) {
+                case SHORT -> Short.parseShort(value);
                 case INT -> Integer.parseInt(value);
                 case LONG -> Long.parseLong(value);
                 default -> Double.parseDouble(value);

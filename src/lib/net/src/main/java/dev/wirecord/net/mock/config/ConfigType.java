@@ -8,6 +8,8 @@ public enum ConfigType {
     STRING(2),
     /** A 32-bit integer. */
     INT(3),
+    /** A 16-bit integer. */
+    SHORT(4),
     /** A 64-bit integer. */
     LONG(5),
     /** A floating-point number. */

@@ -19,6 +19,13 @@ public final class StaticConfig {
             "share.record.lock.duration.ms",
             "share.session.timeout.ms");
 
+    /** The replication factors, whose default is three or the number of brokers. */
+    public static final List<String> REPLICATION_FACTORS = List.of(
+            "default.replication.factor",
+            "offsets.topic.replication.factor",
+            "share.coordinator.state.topic.replication.factor",
+            "transaction.state.log.replication.factor");
+
     /** Shorter than Kafka's default, because a rebalance takes several heartbeats. */
     private static final int DEFAULT_HEARTBEAT_INTERVAL_MS = 500;
 
@@ -36,7 +43,10 @@ public final class StaticConfig {
      * @throws IllegalArgumentException if the mock does not support the config, or the value is invalid
      */
     public static String parse(String name, String value, ConfigDefinitions topicConfigs) {
-        ConfigDefinition definition = BrokerConfigDefinitions.CONFIGURABLE.all().stream()
+        UnsupportedConfigs.reason(name).ifPresent(reason -> {
+            throw new IllegalArgumentException("broker config " + name + " is not supported by the mock: " + reason);
+        });
+        ConfigDefinition definition = BrokerConfigDefinitions.STATIC.all().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .or(() -> topicConfigs.all().stream()
@@ -50,18 +60,17 @@ public final class StaticConfig {
             throw new IllegalArgumentException(
                     name + " must be " + definition.expected() + ", but was \"" + value + "\"");
         }
+        UnsupportedConfigs.requireHonored(name, normalized);
         return normalized;
     }
 
-    /** Suggests the broker name of a topic or group config, or the name of the same config in milliseconds. */
+    /** Suggests the broker name of a topic or group config. */
     private static String hint(String name, ConfigDefinitions topicConfigs) {
         if (BOUNDED.contains(name)) {
             return "; use group." + name;
         }
-        String inMillis = name.replaceFirst("\\.(hours|minutes)$", ".ms");
         return topicConfigs.all().stream()
-                .filter(each ->
-                        each.brokerName() != null && (each.name().equals(name) || inMillis.equals(each.brokerName())))
+                .filter(each -> each.brokerName() != null && each.name().equals(name))
                 .map(each -> "; use " + each.brokerName())
                 .findFirst()
                 .orElse("");
@@ -73,10 +82,22 @@ public final class StaticConfig {
      * @throws IllegalArgumentException if they do
      */
     public void requireConsistent(int brokers) {
-        int replicas = intValue("default.replication.factor");
-        if (replicas > brokers) {
-            throw new IllegalArgumentException("default.replication.factor must be at most the number of brokers ("
-                    + brokers + "), but was " + replicas);
+        for (String name : REPLICATION_FACTORS) {
+            if (values.containsKey(name) && intValue(name) > brokers) {
+                throw new IllegalArgumentException(
+                        name + " must be at most the number of brokers (" + brokers + "), but was " + intValue(name));
+            }
+        }
+        for (String name : List.of("node.id", "broker.id")) {
+            if (values.containsKey(name) && brokers > 1) {
+                throw new IllegalArgumentException(
+                        name + " must not be set for " + brokers + " brokers, which the mock numbers from 1");
+            }
+        }
+        for (String name : List.of("log.retention.hours", "log.retention.minutes")) {
+            if (values.containsKey(name) && intValue(name) == 0 && !values.containsKey("log.retention.ms")) {
+                throw new IllegalArgumentException(name + " must be positive, or -1 for no limit, but was 0");
+            }
         }
         String min = "group.min.session.timeout.ms";
         Optional<String> problem = checkAtMost(min, intValue(min), "group.max.session.timeout.ms");
@@ -131,7 +152,7 @@ public final class StaticConfig {
 
     /** Returns the value or default of a broker config. */
     public int intValue(String name) {
-        return Integer.parseInt(BrokerConfigDefinitions.CONFIGURABLE.value(values, name));
+        return Integer.parseInt(BrokerConfigDefinitions.STATIC.value(values, name));
     }
 
     /** Returns the value or default of a broker config in milliseconds. */

@@ -21,8 +21,14 @@ public final class TopicConfigDefinitions {
     /** All topic config definitions. */
     public static final ConfigDefinitions ALL = new ConfigDefinitions(List.of(
             words("cleanup.policy", "log.cleanup.policy", ConfigType.LIST, "delete", "compact", "delete"),
-            number("compression.gzip.level", "compression.gzip.level", ConfigType.INT, "-1", -1),
-            number("compression.lz4.level", "compression.lz4.level", ConfigType.INT, "9", 1),
+            words(
+                    "compression.gzip.level",
+                    "compression.gzip.level",
+                    ConfigType.INT,
+                    "-1",
+                    "-1,1,2,3,4,5,6,7,8,9".split(",")),
+            number("compression.lz4.level", "compression.lz4.level", ConfigType.INT, "9", 1)
+                    .atMost(17),
             words(
                     "compression.type",
                     "compression.type",
@@ -34,7 +40,8 @@ public final class TopicConfigDefinitions {
                     "snappy",
                     "gzip",
                     "producer"),
-            number("compression.zstd.level", "compression.zstd.level", ConfigType.INT, "3", -131072),
+            number("compression.zstd.level", "compression.zstd.level", ConfigType.INT, "3", -131072)
+                    .atMost(22),
             number("delete.retention.ms", "log.cleaner.delete.retention.ms", ConfigType.LONG, "86400000", 0),
             words("errors.deadletterqueue.group.enable", null, ConfigType.BOOLEAN, "false"),
             number("file.delete.delay.ms", "log.segment.delete.delay.ms", ConfigType.LONG, "60000", 0),
@@ -51,7 +58,8 @@ public final class TopicConfigDefinitions {
                     ConfigType.LONG,
                     "9223372036854775807",
                     1),
-            number("max.decompressed.message.bytes", "max.decompressed.message.bytes", ConfigType.INT, "2147483639", 0),
+            number("max.decompressed.message.bytes", "max.decompressed.message.bytes", ConfigType.INT, "2147483639", 1)
+                    .atMost(2147483639),
             number("max.message.bytes", "message.max.bytes", ConfigType.INT, "1048588", 0),
             number(
                     "message.timestamp.after.max.ms",
@@ -72,7 +80,8 @@ public final class TopicConfigDefinitions {
                     "CreateTime",
                     "CreateTime",
                     "LogAppendTime"),
-            number("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", ConfigType.DOUBLE, "0.5", 0),
+            number("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", ConfigType.DOUBLE, "0.5", 0)
+                    .atMost(1),
             number("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", ConfigType.LONG, "0", 0),
             number("min.insync.replicas", "min.insync.replicas", ConfigType.INT, "1", 1),
             words("preallocate", "log.preallocate", ConfigType.BOOLEAN, "false"),
