@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  wirecord mock",
             "  wirecord mock --port 19092 --brokers 3 --topic orders:6 --topic invoices",
+            "  wirecord mock --brokers 3 --strict",
             "  wirecord mock --port 0 --json --log-requests",
             "  wirecord mock --release 3.6 --config message.max.bytes=100000",
             "  wirecord mock --bind 0.0.0.0 --advertised-host kafka",

@@ -54,6 +54,12 @@ final class MockOptions {
     boolean delayAutoCreation;
 
     @Option(
+            names = "--strict",
+            description = "Turn off conveniences that can hide bugs: spread leaders over the brokers, list internal"
+                    + " topics, and delay auto-creation.")
+    boolean strict;
+
+    @Option(
             names = "--config",
             paramLabel = "NAME=VALUE",
             description = "Set a broker config, such as message.max.bytes. Can be repeated.")

@@ -91,7 +91,9 @@ final class MockSetup {
         require(
                 !flags.noAutoCreate || !flags.delayAutoCreation,
                 "--delay-auto-creation has no effect with --no-auto-create");
-        builder.autoCreateTopics(!flags.noAutoCreate).delayAutoCreation(flags.delayAutoCreation);
+        builder.autoCreateTopics(!flags.noAutoCreate)
+                .strict(flags.strict)
+                .delayAutoCreation(flags.delayAutoCreation || flags.strict);
         for (String config : flags.configs) {
             int equals = config.indexOf('=');
             require(equals > 0, "--config must be NAME=VALUE, but was " + config);

@@ -95,6 +95,18 @@ class MockOptionsTest {
     }
 
     @Test
+    void aStrictMockSpreadsLeadersAndDelaysAutoCreation() throws Exception {
+        try (RunningCommand mock = start("--strict --brokers 3 --topic a --topic b --log-requests --only Metadata"
+                        + " --config offsets.topic.replication.factor=1");
+                KafkaProducer<String, String> producer = producer(mock.await(START))) {
+            assertEquals(2, producer.partitionsFor("a").get(0).leader().id());
+            assertEquals(3, producer.partitionsFor("b").get(0).leader().id());
+            assertEquals(1, producer.partitionsFor("new").get(0).leader().id());
+            mock.await("(UNKNOWN_TOPIC_OR_PARTITION)");
+        }
+    }
+
+    @Test
     void limitsApplyAndAFullMockWarnsOnce() throws Exception {
         try (RunningCommand mock = start("--max-stored-bytes 100 --config message.max.bytes=1000"
                         + " --config num.partitions=2 --topic t");

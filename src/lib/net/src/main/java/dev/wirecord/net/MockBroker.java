@@ -28,6 +28,7 @@ import dev.wirecord.net.mock.group.coordinator.GroupConfigDefinitions;
 import dev.wirecord.net.mock.group.coordinator.GroupCoordinator;
 import dev.wirecord.net.mock.log.Storage;
 import dev.wirecord.net.mock.topic.Elections;
+import dev.wirecord.net.mock.topic.InternalTopics;
 import dev.wirecord.net.mock.topic.PartitionListing;
 import dev.wirecord.net.mock.topic.Placement;
 import dev.wirecord.net.mock.topic.Reassignments;
@@ -84,14 +85,19 @@ public final class MockBroker implements ScriptedBroker {
         Connections connections = new Connections();
         topics = new Topics(cluster, new Storage(options.maxStoredBytes(), this::warn));
         placement = new Placement(cluster, options.partitions(), config.intValue("default.replication.factor"));
+        InternalTopics internalTopics = new InternalTopics(topics, placement, config);
+        if (cluster.isStrict()) {
+            cluster.coordinateWith(internalTopics);
+        }
         Transactions transactions = new Transactions(topics, clock, lock);
         groups = new GroupCoordinator(cluster, topics, clock, transactions, config, connections);
         behaviours = List.of(
-                new Coordinators(cluster),
+                new Coordinators(cluster, options.delaysAutoCreation()),
                 groups,
                 new TopicMetadata(
                         cluster,
                         topics,
+                        internalTopics,
                         Optional.of(placement).filter(any -> options.createsOnDemand()),
                         options.delaysAutoCreation()),
                 new TopicPages(cluster, topics),

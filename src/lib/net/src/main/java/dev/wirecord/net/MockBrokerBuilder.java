@@ -167,7 +167,22 @@ public final class MockBrokerBuilder {
         return this;
     }
 
-    /** Turns off conveniences that can hide bugs; false by default. Auto-creation is then delayed, as in Kafka. */
+    /**
+     * Turns off conveniences that can hide bugs; false by default. In a strict cluster, as in Kafka:
+     *
+     * <ul>
+     *   <li>Topics start on different brokers: the first on broker 2, and each further one on the next running broker. {@link
+     *       MockBroker#reset} starts over. Otherwise broker 1 leads partition 0 of every topic.
+     *   <li>Internal topics such as {@code __consumer_offsets} are created and listed once a client needs their coordinator, and
+     *       the leaders of their partitions are the coordinators.
+     *   <li>Auto-creation is {@linkplain #delayAutoCreation delayed}, unless that is set to false. The FindCoordinator request that
+     *       creates an internal topic gets COORDINATOR_NOT_AVAILABLE.
+     *   <li>The replicas of a {@linkplain MockBroker#stopBroker stopped} broker lag: they miss the records written meanwhile, which
+     *       limits which replica may become the leader.
+     * </ul>
+     *
+     * <p>The short heartbeat intervals and the initial rebalance delay of 0 stay; {@link #config} sets them.
+     */
     public MockBrokerBuilder strict(boolean enabled) {
         isStrict = enabled;
         return this;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -22,6 +23,7 @@ public final class Cluster {
     private final Map<Key, Integer> moved = new HashMap<>();
 
     private final boolean isStrict;
+    private StateTopics stateTopics = StateTopics.NONE;
 
     /** Creates a cluster without brokers. */
     public Cluster(boolean isStrict) {
@@ -31,6 +33,16 @@ public final class Cluster {
     /** Returns whether the conveniences that differ from Kafka are turned off. */
     public boolean isStrict() {
         return isStrict;
+    }
+
+    /** Makes the leaders of internal topics the coordinators, as in Kafka. */
+    public void coordinateWith(StateTopics topics) {
+        stateTopics = topics;
+    }
+
+    /** Returns the topics that the coordinators depend on. */
+    public StateTopics stateTopics() {
+        return stateTopics;
     }
 
     /** Returns the cluster id. */
@@ -69,11 +81,15 @@ public final class Cluster {
         return brokers.stream().filter(running::containsKey).toList();
     }
 
-    /** Returns the coordinator for a key; empty if no broker is running. */
+    /** Returns the coordinator for a key; empty if none is available. */
     public Optional<Node> coordinator(Coordination type, String name) {
         Node chosen = running.get(moved.getOrDefault(new Key(type, name), -1));
         if (chosen != null || nodes.isEmpty()) {
             return Optional.ofNullable(chosen);
+        }
+        OptionalInt leader = stateTopics.leader(type, name);
+        if (leader.isPresent()) {
+            return running(leader.getAsInt());
         }
         List<Integer> order = new ArrayList<>(nodes.keySet());
         // When a broker stops, only its own keys move.

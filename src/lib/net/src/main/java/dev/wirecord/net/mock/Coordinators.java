@@ -6,6 +6,7 @@ import dev.wirecord.kafka.FindCoordinatorResponse;
 import dev.wirecord.kafka.FindCoordinatorResponse.Coordinator;
 import dev.wirecord.kafka.FindCoordinatorResponseBuilder;
 import dev.wirecord.kafka.FindCoordinatorResponse_CoordinatorBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /** Handles FindCoordinator. */
@@ -18,10 +19,16 @@ public final class Coordinators implements ApiHandler {
     private static final String SHARE_KEY = ".+:[\\w-]{22}:\\d+";
 
     private final Cluster cluster;
+    private final boolean delaysAutoCreation;
 
-    /** Creates the handler for a cluster. */
-    public Coordinators(Cluster cluster) {
+    /**
+     * Creates the handler for a cluster.
+     *
+     * @param delaysAutoCreation whether the request that creates an internal topic finds no coordinator
+     */
+    public Coordinators(Cluster cluster, boolean delaysAutoCreation) {
         this.cluster = cluster;
+        this.delaysAutoCreation = delaysAutoCreation;
     }
 
     @Override
@@ -35,14 +42,20 @@ public final class Coordinators implements ApiHandler {
     }
 
     private FindCoordinatorResponse find(FindCoordinatorRequest request, MockRequestContext context) {
+        List<String> keys = context.version() >= FIRST_WITH_LIST ? request.coordinatorKeys() : List.of(request.key());
+        boolean isNew = keys.stream()
+                .flatMap(key -> type(request.keyType(), key, context.version()).stream())
+                .findFirst()
+                .map(cluster.stateTopics()::create)
+                .orElse(false);
+        List<Coordinator> all = keys.stream()
+                .map(key -> find(type(request.keyType(), key, context.version()), key, isNew && delaysAutoCreation))
+                .toList();
         FindCoordinatorResponseBuilder response = new FindCoordinatorResponseBuilder();
         if (context.version() >= FIRST_WITH_LIST) {
-            return response.coordinators(request.coordinatorKeys().stream()
-                            .map(key -> find(request.keyType(), key, context.version()))
-                            .toList())
-                    .build();
+            return response.coordinators(all).build();
         }
-        Coordinator found = find(request.keyType(), request.key(), context.version());
+        Coordinator found = all.get(0);
         return response.errorCode(found.errorCode())
                 .nodeId(found.nodeId())
                 .host(found.host())
@@ -50,11 +63,15 @@ public final class Coordinators implements ApiHandler {
                 .build();
     }
 
-    private Coordinator find(int keyType, String key, int version) {
-        Optional<Coordination> type = Coordination.of(keyType)
+    /** Returns the coordinator type; empty if it is unknown, or the key is invalid for it. */
+    private static Optional<Coordination> type(int keyType, String key, int version) {
+        return Coordination.of(keyType)
                 .filter(known ->
                         known != Coordination.SHARE || (version >= FIRST_WITH_SHARE && key.matches(SHARE_KEY)));
-        Optional<Node> node = type.flatMap(known -> cluster.coordinator(known, key));
+    }
+
+    private Coordinator find(Optional<Coordination> type, String key, boolean isLoading) {
+        Optional<Node> node = isLoading ? Optional.empty() : type.flatMap(known -> cluster.coordinator(known, key));
         KafkaError error = node.isPresent()
                 ? KafkaError.NONE
                 : type.isPresent() ? KafkaError.COORDINATOR_NOT_AVAILABLE : KafkaError.INVALID_REQUEST;

@@ -45,7 +45,11 @@ class RawRequestsAgreeTest {
 
     @BeforeAll
     static void start() throws Exception {
-        mock = MockBroker.start();
+        mock = MockBroker.builder()
+                .config("offsets.topic.num.partitions", "1")
+                .config("transaction.state.log.num.partitions", "1")
+                .config("share.coordinator.state.topic.num.partitions", "1")
+                .start();
         try (Session session = new Session(mock.address(), "raw", api -> 0)) {
             session.send(ApiKeys.API_VERSIONS, "{}")
                     .path("api_keys")

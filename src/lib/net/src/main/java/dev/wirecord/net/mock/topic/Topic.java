@@ -37,9 +37,7 @@ public final class Topic {
 
     /** Returns whether a name is that of one of Kafka's internal topics, which clients cannot write to. */
     public static boolean isInternal(String name) {
-        return name.equals("__consumer_offsets")
-                || name.equals("__transaction_state")
-                || name.equals("__share_group_state");
+        return InternalTopics.type(name).isPresent();
     }
 
     /** Returns the topic name, which a deleted topic may also have had. */

@@ -38,6 +38,7 @@ public final class TopicMetadata implements ApiHandler {
 
     private final Cluster cluster;
     private final Topics topics;
+    private final InternalTopics internalTopics;
     private final Optional<Placement> newTopics;
     private final boolean delaysAutoCreation;
 
@@ -47,9 +48,15 @@ public final class TopicMetadata implements ApiHandler {
      * @param newTopics assigns auto-created topics; empty if auto-creation is disabled
      * @param delaysAutoCreation whether the response that creates a topic reports it as unknown
      */
-    public TopicMetadata(Cluster cluster, Topics topics, Optional<Placement> newTopics, boolean delaysAutoCreation) {
+    public TopicMetadata(
+            Cluster cluster,
+            Topics topics,
+            InternalTopics internalTopics,
+            Optional<Placement> newTopics,
+            boolean delaysAutoCreation) {
         this.cluster = cluster;
         this.topics = topics;
+        this.internalTopics = internalTopics;
         this.newTopics = newTopics;
         this.delaysAutoCreation = delaysAutoCreation;
     }
@@ -82,7 +89,7 @@ public final class TopicMetadata implements ApiHandler {
         if (delaysAutoCreation && request.allowAutoTopicCreation()) {
             described.stream()
                     .filter(topic -> topic.errorCode() == KafkaError.UNKNOWN_TOPIC_OR_PARTITION.code())
-                    .forEach(topic -> newTopics.ifPresent(placement -> topics.findOrCreate(topic.name(), placement)));
+                    .forEach(topic -> find(topic.name(), true));
         }
         return new MetadataResponseBuilder()
                 .clusterId(cluster.id())
@@ -168,10 +175,11 @@ public final class TopicMetadata implements ApiHandler {
     }
 
     private Optional<Topic> find(String name, boolean mayCreate) {
-        return newTopics
-                .filter(placement -> mayCreate && TopicNames.isValid(name))
-                .map(placement -> topics.findOrCreate(name, placement))
-                .or(() -> topics.find(name));
+        if (!mayCreate || newTopics.isEmpty() || !TopicNames.isValid(name)) {
+            return topics.find(name);
+        }
+        InternalTopics.type(name).ifPresent(internalTopics::create);
+        return Optional.of(topics.findOrCreate(name, newTopics.get()));
     }
 
     private static KafkaError missing(String name) {

@@ -6,6 +6,7 @@ import dev.wirecord.kafka.ShareGroupHeartbeatResponse;
 import dev.wirecord.kafka.ShareGroupHeartbeatResponseBuilder;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Apis;
+import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Groups;
@@ -58,6 +59,8 @@ final class ShareProtocol implements Handlers {
         if (request.memberEpoch() != 0 || found.isPresent()) {
             throw groups.missing(request.groupId(), KafkaError.GROUP_ID_NOT_FOUND);
         }
+        // In Kafka the group coordinator looks up the share coordinator; clients never do.
+        access.cluster().stateTopics().create(Coordination.SHARE);
         return shares.create(request.groupId());
     }
 }
