@@ -56,7 +56,9 @@ public final class Coordinators implements ApiHandler {
             return response.coordinators(all).build();
         }
         Coordinator found = all.get(0);
+        // Kafka sends the message of NONE too, but only in these versions.
         return response.errorCode(found.errorCode())
+                .errorMessage(found.errorCode() == 0 ? "NONE" : found.errorMessage())
                 .nodeId(found.nodeId())
                 .host(found.host())
                 .port(found.port())
@@ -78,6 +80,12 @@ public final class Coordinators implements ApiHandler {
         return new FindCoordinatorResponse_CoordinatorBuilder()
                 .key(key)
                 .errorCode(error.code())
+                .errorMessage(
+                        switch (error) {
+                            case NONE -> "";
+                            case INVALID_REQUEST -> "unknown key type, or invalid key for the type";
+                            default -> "no coordinator is available for the key";
+                        })
                 .nodeId(node.orElse(Node.NONE).id())
                 .host(node.orElse(Node.NONE).host())
                 .port(node.orElse(Node.NONE).port())

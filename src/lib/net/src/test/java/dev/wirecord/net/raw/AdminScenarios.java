@@ -156,6 +156,13 @@ final class AdminScenarios {
                 "{" + TOPIC + ", configuration_keys: ['retention.ms', 'cleanup.policy', 'segment.ms', 'unknown']}";
         s.send(DESCRIBE_CONFIGS, "{include_synonyms: true, resources: [" + keys + ", " + keys + "]}");
         for (String resource : List.of(
+                keys,
+                "{resource_type: 4, resource_name: '1', configuration_keys: ['message.max.bytes', 'node.id']}",
+                "{resource_type: 16, resource_name: '$n'}",
+                "{resource_type: 32, resource_name: '$n', configuration_keys: ['share.isolation.level']}")) {
+            s.send(DESCRIBE_CONFIGS, "{include_documentation: true, resources: [" + resource + "]}");
+        }
+        for (String resource : List.of(
                 TOPIC,
                 TOPIC + ", configuration_keys: []",
                 "resource_type: 2, resource_name: '$n-unknown'",
@@ -196,9 +203,18 @@ final class AdminScenarios {
                 filter + ", {entity_type: 'ip', match_type: 2}")) {
             s.send(DESCRIBE_CLIENT_QUOTAS, "{components: [" + components + "]}");
         }
-        s.send(
-                ALTER_CLIENT_QUOTAS,
-                "{entries: [{entity: [" + user + "], ops: [{key: 'producer_byte_rate', remove: true}]}]}");
+        for (String ops : List.of(
+                "{key: 'consumer_byte_rate', value: 1000000}",
+                "{key: 'request_percentage', value: 50}, {key: 'controller_mutation_rate', value: 50}",
+                "{key: 'producer_byte_rate', remove: true}",
+                "{key: 'consumer_byte_rate', remove: true}, {key: 'request_percentage', remove: true},"
+                        + " {key: 'controller_mutation_rate', remove: true}",
+                rate + ", {key: 'consumer_byte_rate', value: 1000000}",
+                "{key: 'producer_byte_rate', remove: true}, {key: 'consumer_byte_rate', remove: true}")) {
+            s.send(ALTER_CLIENT_QUOTAS, "{entries: [{entity: [" + user + "], ops: [" + ops + "]}]}");
+            s.awaitMetadata();
+            s.send(DESCRIBE_CLIENT_QUOTAS, "{components: [" + filter + "]}");
+        }
     }
 
     private static void scram(Session s) throws Exception {

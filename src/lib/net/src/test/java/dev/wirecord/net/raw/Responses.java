@@ -22,7 +22,6 @@ final class Responses {
 
     /** The fields that deliberately differ, as {@code Api.field} or for all APIs, with the reason. */
     private static final Map<String, String> KNOWN_DIFFERENCES = Map.ofEntries(
-            Map.entry("error_message", "the mock has its own texts"),
             Map.entry("batch_index_error_message", "the mock has its own texts"),
             Map.entry("heartbeat_interval_ms", "the shared broker and the mock both shorten Kafka's default"),
             Map.entry("DescribeLogDirs.log_dir", NO_DISK),
@@ -37,6 +36,9 @@ final class Responses {
 
     /** Numbers that differ between any two clusters, unless they are -1. */
     private static final Set<String> ASSIGNED = Set.of("producer_id", "port");
+
+    /** The lists whose order is compared; {@code values} are the quotas of an entity. */
+    private static final Set<String> ORDERED = Set.of("records", "synonyms", "values");
 
     private static final Set<String> RANDOM_IDS = Set.of("topic_id", "cluster_id");
     private static final Pattern MEMBER_ID =
@@ -56,6 +58,10 @@ final class Responses {
             ObjectNode object = JsonCodec.JSON.createObjectNode();
             for (Map.Entry<String, JsonNode> child : value.properties()) {
                 String name = child.getKey();
+                if (name.equals("error_message") && value.path("error_code").asInt() != 0) {
+                    // The mock has its own texts. Without an error, clients tell null, "" and "NONE" apart.
+                    continue;
+                }
                 if (!KNOWN_DIFFERENCES.containsKey(name) && !KNOWN_DIFFERENCES.containsKey(api.name + "." + name)) {
                     object.set(name, normalize(api, name, child.getValue()));
                 }
@@ -71,13 +77,16 @@ final class Responses {
             value.forEach(element -> elements.add(normalize(api, field, element)));
             elements.removeIf(element -> field.equals("configs")
                     && NewerConfigs.contains(element.path("name").asText()));
-            if (!field.equals("records") && !field.equals("synonyms")) {
+            if (!ORDERED.contains(field)) {
                 // Kafka lists most things in hash order.
                 elements.sort(Comparator.comparing(JsonNode::toString));
             }
             return JsonCodec.JSON.createArrayNode().addAll(elements);
         }
-        if (isClusterSpecific(field, value)) {
+        if (isClusterSpecific(field, value)
+                || (field.equals("documentation")
+                        && value.isTextual()
+                        && !value.asText().isEmpty())) {
             return TextNode.valueOf("<" + field + ">");
         }
         return value.isTextual()

@@ -47,7 +47,6 @@ public final class Quorum implements ApiHandler {
         }
         List<Node> nodes = cluster.running();
         var partition = new DescribeQuorumResponse_PartitionDataBuilder()
-                .errorMessage(null)
                 .leaderId(nodes.stream().findFirst().orElse(Node.NONE).id())
                 .leaderEpoch(1)
                 .currentVoters(nodes.stream()
@@ -57,7 +56,6 @@ public final class Quorum implements ApiHandler {
                         .toList())
                 .build();
         return new DescribeQuorumResponseBuilder()
-                .errorMessage(null)
                 .topics(request.topics().stream()
                         .map(topic -> new DescribeQuorumResponse_TopicDataBuilder()
                                 .topicName(topic.topicName())
@@ -80,7 +78,6 @@ public final class Quorum implements ApiHandler {
 
     private static DescribeQuorumResponse unknownPartitions(DescribeQuorumRequest request) {
         return new DescribeQuorumResponseBuilder()
-                .errorMessage(null)
                 .topics(request.topics().stream()
                         .map(topic -> new DescribeQuorumResponse_TopicDataBuilder()
                                 .topicName(topic.topicName())

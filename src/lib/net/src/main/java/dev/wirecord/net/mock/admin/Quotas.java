@@ -112,7 +112,6 @@ public final class Quotas implements ApiHandler {
                     .build();
         }
         return new DescribeClientQuotasResponseBuilder()
-                .errorMessage(null)
                 .entries(quotas.entrySet().stream()
                         .filter(quota -> matches(request, quota.getKey()))
                         .map(quota -> new DescribeClientQuotasResponse_EntryDataBuilder()
@@ -191,7 +190,8 @@ public final class Quotas implements ApiHandler {
     private void alter(AlterClientQuotasRequest.EntryData entry, boolean isTrial) {
         Map<String, Optional<String>> entity = entity(entry);
         Map<String, Double> greatest = greatestValues(entity);
-        Map<String, Double> values = new HashMap<>(quotas.getOrDefault(entity, Map.of()));
+        Map<String, Double> before = quotas.getOrDefault(entity, Map.of());
+        Map<String, Double> values = new HashMap<>(before);
         Set<String> changed = new HashSet<>();
         for (AlterClientQuotasRequest.OpData change : entry.ops()) {
             if (!changed.add(change.key())) {
@@ -204,9 +204,21 @@ public final class Quotas implements ApiHandler {
             }
         }
         if (!isTrial) {
-            quotas.put(entity, values);
+            quotas.put(entity, inKafkasOrder(before, values));
             quotas.values().removeIf(Map::isEmpty);
         }
+    }
+
+    /**
+     * Orders the quotas of an entity as DescribeClientQuotas does, because test suites of clients compare them as a list. Kafka's
+     * order is that of a hash table that is sized for the previous quotas and filled with those first.
+     */
+    private static Map<String, Double> inKafkasOrder(Map<String, Double> before, Map<String, Double> after) {
+        Map<String, Double> ordered = new HashMap<>(before.size());
+        before.keySet().stream().filter(after::containsKey).forEach(key -> ordered.put(key, after.get(key)));
+        // Not putAll, which would resize the table first.
+        after.forEach(ordered::put);
+        return ordered;
     }
 
     /** Returns the quota keys that are valid for an entity, with their maximum values. */

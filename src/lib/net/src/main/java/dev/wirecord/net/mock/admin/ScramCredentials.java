@@ -60,7 +60,6 @@ public final class ScramCredentials implements ApiHandler {
                         : request.users().stream().map(UserName::name).toList();
         Set<String> repeated = repeated(requested);
         return new DescribeUserScramCredentialsResponseBuilder()
-                .errorMessage(null)
                 .results(requested.stream()
                         .distinct()
                         .map(user -> describe(user, repeated.contains(user)))
@@ -80,7 +79,7 @@ public final class ScramCredentials implements ApiHandler {
                         switch (error) {
                             case DUPLICATE_RESOURCE -> "duplicate user in the request";
                             case RESOURCE_NOT_FOUND -> "the user has no SCRAM credentials";
-                            default -> null;
+                            default -> "";
                         })
                 .credentialInfos(credentials.entrySet().stream()
                         .map(credential -> new DescribeUserScramCredentialsResponse_CredentialInfoBuilder()

@@ -94,6 +94,11 @@ public record ConfigDefinition(
         };
     }
 
+    /** Returns the documentation for DescribeConfigs. */
+    String documentation() {
+        return name + " must be " + expected() + ". See the Apache Kafka documentation for its meaning.";
+    }
+
     private boolean isNumber(String value) {
         try {
             double number = switch (type) {

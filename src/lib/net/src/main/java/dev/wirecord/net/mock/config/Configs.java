@@ -75,25 +75,24 @@ public final class Configs implements ApiHandler {
     private DescribeConfigsResponse describe(DescribeConfigsRequest request, MockRequestContext context) {
         return new DescribeConfigsResponseBuilder()
                 .results(request.resources().stream()
-                        .map(resource -> describe(resource, request.includeSynonyms(), context))
+                        .map(resource -> describe(resource, request, context))
                         .toList())
                 .build();
     }
 
     private DescribeConfigsResult describe(
-            DescribeConfigsResource resource, boolean withSynonyms, MockRequestContext context) {
+            DescribeConfigsResource resource, DescribeConfigsRequest request, MockRequestContext context) {
         DescribeConfigsResponse_DescribeConfigsResultBuilder result =
                 new DescribeConfigsResponse_DescribeConfigsResultBuilder()
                         .resourceType(resource.resourceType())
-                        .resourceName(resource.resourceName())
-                        .errorMessage(null);
+                        .resourceName(resource.resourceName());
         try {
             List<String> keys = resource.configurationKeys();
             return result.configs(find(resource.resourceType()).describe(resource.resourceName(), context).stream()
                             .filter(setting -> keys == null
                                     || keys.isEmpty()
                                     || keys.contains(setting.definition().name()))
-                            .map(setting -> describe(setting, withSynonyms))
+                            .map(setting -> describe(setting, request))
                             .toList())
                     .build();
         } catch (ApiErrorException e) {
@@ -103,15 +102,16 @@ public final class Configs implements ApiHandler {
         }
     }
 
-    private static DescribeConfigsResourceResult describe(Setting setting, boolean withSynonyms) {
-        List<Setting.Origin> synonyms = withSynonyms ? setting.origins() : List.of();
+    private static DescribeConfigsResourceResult describe(Setting setting, DescribeConfigsRequest request) {
+        List<Setting.Origin> synonyms = request.includeSynonyms() ? setting.origins() : List.of();
         return new DescribeConfigsResponse_DescribeConfigsResourceResultBuilder()
                 .name(setting.definition().name())
                 .value(setting.value())
                 .readOnly(setting.isReadOnly())
                 .configSource(setting.source())
                 .configType(setting.definition().type().id())
-                .documentation(null)
+                .documentation(
+                        request.includeDocumentation() ? setting.definition().documentation() : null)
                 .synonyms(synonyms.stream()
                         .map(origin -> new DescribeConfigsResponse_DescribeConfigsSynonymBuilder()
                                 .name(origin.name())
