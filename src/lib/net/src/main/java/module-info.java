@@ -14,6 +14,8 @@ module dev.wirecord.net {
     exports dev.wirecord.net.filter;
     exports dev.wirecord.net.internal.limits to
             dev.wirecord.netty;
+    exports dev.wirecord.net.internal.probe to
+            dev.wirecord.junit;
     exports dev.wirecord.net.rule;
     exports dev.wirecord.net.sasl;
 }

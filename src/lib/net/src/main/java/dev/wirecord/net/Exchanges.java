@@ -7,7 +7,10 @@ import dev.wirecord.conversation.RecordingReader;
 import dev.wirecord.conversation.Redactor;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.ExchangeLog;
+import dev.wirecord.net.internal.dispatch.Instrumentation;
+import dev.wirecord.net.internal.probe.MockObserver;
 import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,9 +43,11 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     private final Redactor redactor;
 
     private final ExchangeLog log;
+    private final Instrumentation instrumentation;
 
     Exchanges(Dispatcher dispatcher) {
         this.log = dispatcher.log();
+        this.instrumentation = dispatcher.instrumentation();
         this.registry = dispatcher.registry();
         this.redactor = new Redactor(registry);
     }
@@ -86,8 +91,31 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         log.clear();
     }
 
+    /** Lets a fault sweep wait for the clients before the test reads the mock's state. */
+    void beforeRead() {
+        notifyObserver(MockObserver::beforeRead);
+    }
+
+    /** Lets a fault sweep wait for the clients before the test verifies the mock. */
+    void beforeVerify() {
+        notifyObserver(MockObserver::beforeVerify);
+    }
+
+    private void notifyObserver(Consumer<MockObserver> call) {
+        MockObserver observer = instrumentation.observer();
+        // A rule or listener that waited would hold up the very client that it waits for.
+        if (observer != null && !Threads.isIoThread()) {
+            call.accept(observer);
+        }
+    }
+
     /** Returns all exchanges, including unknown APIs and raw SASL tokens. */
     public List<RecordedExchange<?, ?>> all() {
+        beforeRead();
+        return snapshot();
+    }
+
+    List<RecordedExchange<?, ?>> snapshot() {
         return log.all().stream()
                 .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor, log))
                 .toList();
@@ -100,11 +128,13 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
     /** Returns the exchanges of one request type. */
     public <Q extends KafkaRequest<R>, R> List<RecordedExchange<Q, R>> of(Class<Q> request) {
+        beforeRead();
         return find(request, log.all());
     }
 
     /** Returns the exchanges of a request type whose record does not declare its response type. */
     public <Q, R> List<RecordedExchange<Q, R>> of(Class<Q> request, Class<R> response) {
+        beforeRead();
         return find(request, log.all());
     }
 
@@ -182,7 +212,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     }
 
     private String callsByApi() {
-        Map<String, Long> calls = all().stream()
+        Map<String, Long> calls = snapshot().stream()
                 .collect(Collectors.groupingBy(RecordedExchange::api, TreeMap::new, Collectors.counting()));
         return calls.isEmpty()
                 ? "none"

@@ -1,7 +1,10 @@
 package dev.wirecord.net;
 
 import dev.wirecord.net.internal.cluster.BrokerPorts;
+import dev.wirecord.net.internal.cluster.ClusterProbe;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.MockProbes;
 import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.mock.ApiHandler;
@@ -67,6 +70,10 @@ import java.util.stream.IntStream;
  */
 public final class MockBroker implements ScriptedBroker {
 
+    static {
+        MockProbes.setAccessor(mock -> ((MockBroker) mock).probe);
+    }
+
     private final ExecutorService threads = Threads.named("mock-broker");
     private final ClusterLock lock = new ClusterLock(threads);
     private final Clock clock = new Clock(lock);
@@ -78,6 +85,7 @@ public final class MockBroker implements ScriptedBroker {
     private final Rules rules;
     private final BrokerPorts ports;
     private final Exchanges exchanges;
+    private final MockProbe probe;
 
     MockBroker(MockBrokerBuilder options) throws IOException {
         cluster = new Cluster(options.isStrict());
@@ -133,6 +141,7 @@ public final class MockBroker implements ScriptedBroker {
         Dispatcher dispatcher = new Dispatcher(options.registry(), options.pipeline(), threads);
         rules = dispatcher.rules();
         exchanges = new Exchanges(dispatcher);
+        probe = new ClusterProbe(dispatcher.instrumentation(), cluster, topics, connections, lock);
         ports = new BrokerPorts(
                 dispatcher,
                 options.listener(),
@@ -204,8 +213,10 @@ public final class MockBroker implements ScriptedBroker {
      */
     @Override
     public void verify(Duration limit) {
-        rules.verify(limit);
-        if (!exchanges().await(() -> !exchanges().all().isEmpty(), limit)) {
+        boolean hasRequests = exchanges.await(() -> !exchanges.snapshot().isEmpty(), limit);
+        exchanges.beforeVerify();
+        rules.verify(hasRequests ? limit : Duration.ZERO);
+        if (!hasRequests) {
             throw new AssertionError("No client has sent a request to the mock at " + address() + ".");
         }
     }

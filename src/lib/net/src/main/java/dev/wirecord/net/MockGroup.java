@@ -128,6 +128,11 @@ public final class MockGroup {
      * Returns the committed offset of a partition, which is that of the next record to read; empty if there is none.
      */
     public OptionalLong committed(String topic, int partition) {
+        exchanges.beforeRead();
+        return currentOffset(topic, partition);
+    }
+
+    private OptionalLong currentOffset(String topic, int partition) {
         return now().stream()
                 .flatMap(group ->
                         Optional.ofNullable(group.offsets().get(new TopicPartition(topic, partition))).stream())
@@ -142,17 +147,23 @@ public final class MockGroup {
      * @throws AssertionError if the timeout expires first
      */
     public void awaitCommitted(String topic, int partition, long offset, Duration limit) {
-        if (!exchanges.await(() -> committed(topic, partition).orElse(-1) >= offset, limit)) {
-            OptionalLong last = committed(topic, partition);
+        if (!exchanges.await(() -> currentOffset(topic, partition).orElse(-1) >= offset, limit)) {
+            OptionalLong last = currentOffset(topic, partition);
             throw new AssertionError("Expected group \"" + id + "\" to commit offset " + offset + " for " + topic + "-"
                     + partition + " within " + Deadline.seconds(limit) + ", but "
                     + (last.isEmpty() ? "it has no committed offset" : "the committed offset is " + last.getAsLong())
                     + ".");
         }
+        exchanges.beforeRead();
     }
 
     /** Returns the records of a topic that were delivered to this share group, ordered by partition and offset. */
     public List<MockDelivery> deliveries(String topic) {
+        exchanges.beforeRead();
+        return currentDeliveries(topic);
+    }
+
+    private List<MockDelivery> currentDeliveries(String topic) {
         return lock.call(() -> coordinator.shared(id, topic)).entrySet().stream()
                 .flatMap(partition -> partition.getValue().stream()
                         .map(record -> new MockDelivery(
@@ -172,13 +183,13 @@ public final class MockGroup {
         if (!exchanges.await(() -> accepted(topic) >= count, limit)) {
             throw new AssertionError("Expected group \"" + id + "\" to accept " + count + " records of topic \"" + topic
                     + "\" within " + Deadline.seconds(limit) + ", but it accepted " + accepted(topic) + ": "
-                    + deliveries(topic));
+                    + currentDeliveries(topic));
         }
         return deliveries(topic);
     }
 
     private long accepted(String topic) {
-        return deliveries(topic).stream()
+        return currentDeliveries(topic).stream()
                 .filter(delivery -> delivery.state() == MockDelivery.State.ACCEPTED)
                 .count();
     }

@@ -213,6 +213,11 @@ public final class MockTopic {
      * @throws dev.wirecord.error.MissingLibraryException if the library for the records' compression type is missing
      */
     public List<MockRecord> records() {
+        exchanges.beforeRead();
+        return currentRecords();
+    }
+
+    private List<MockRecord> currentRecords() {
         List<Slice> snapshots = lock.call(() -> topics.find(name).map(Topic::partitions).orElse(List.of()).stream()
                 .map(partition -> CommittedRecords.snapshot(partition.log()))
                 .toList());
@@ -231,9 +236,10 @@ public final class MockTopic {
      * @throws AssertionError if the timeout expires first
      */
     public List<MockRecord> await(int count, Duration limit) {
-        if (!exchanges.await(() -> records().size() >= count, limit)) {
-            throw new AssertionError("Expected " + count + " records in topic \"" + name + "\" within "
-                    + Deadline.seconds(limit) + ", but found " + records().size() + ".");
+        if (!exchanges.await(() -> currentRecords().size() >= count, limit)) {
+            throw new AssertionError(
+                    "Expected " + count + " records in topic \"" + name + "\" within " + Deadline.seconds(limit)
+                            + ", but found " + currentRecords().size() + ".");
         }
         return records();
     }

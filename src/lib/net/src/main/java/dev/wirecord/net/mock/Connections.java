@@ -32,6 +32,11 @@ public final class Connections {
         return open.contains(connection);
     }
 
+    /** Returns whether no connection is open. */
+    public boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     /** Returns whether any broker has a connection from a host and port. */
     public boolean hasClient(String address) {
         return open.stream().anyMatch(connection -> connection.address().equals(address));

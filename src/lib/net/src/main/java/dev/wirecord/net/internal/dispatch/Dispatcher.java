@@ -24,6 +24,7 @@ public final class Dispatcher {
     private final ExecutorService threads;
     private final ResponseFactory responses;
     private final Rules rules = new Rules();
+    private final Instrumentation instrumentation = new Instrumentation();
     private final ExchangeLog log;
     private final Optional<FilterChain> filters;
     private final MetricsReporter metrics;
@@ -67,6 +68,10 @@ public final class Dispatcher {
         return rules;
     }
 
+    public Instrumentation instrumentation() {
+        return instrumentation;
+    }
+
     public ExchangeLog log() {
         return log;
     }
@@ -81,7 +86,16 @@ public final class Dispatcher {
 
     /** Returns whether a request is known and there is a rule for its type. */
     public boolean hasRules(RequestId id) {
-        Set<Class<?>> types = rules.types();
+        return hasRules(rules, id);
+    }
+
+    /** Returns whether a fault sweep has a rule for a request. Unlike other rules, it does not make the mock offer an API. */
+    boolean hasFault(RequestId id) {
+        return hasRules(instrumentation.faults(), id);
+    }
+
+    private boolean hasRules(Rules among, RequestId id) {
+        Set<Class<?>> types = among.types();
         return !types.isEmpty()
                 && knows(id)
                 && types.contains(registry.request(id.apiKey()).recordType());

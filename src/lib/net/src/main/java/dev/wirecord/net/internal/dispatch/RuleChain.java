@@ -10,6 +10,7 @@ import dev.wirecord.net.internal.InjectedError;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
 import dev.wirecord.net.rule.Moment;
+import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.schema.EntityType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,8 @@ public final class RuleChain implements Handler {
         if (owed.isPresent()) {
             return responses.error(request, owed.get()).now();
         }
-        if (request.exchange().isToken() || !dispatcher.hasRules(request.id())) {
+        boolean hasFault = !request.exchange().isToken() && dispatcher.hasFault(request.id());
+        if (!hasFault && (request.exchange().isToken() || !dispatcher.hasRules(request.id()))) {
             return forward(request);
         }
         RequestFrame<?> decoded;
@@ -71,15 +73,34 @@ public final class RuleChain implements Handler {
         }
         RequestEntities entities = new RequestEntities(
                 request, new Entities(dispatcher.registry()), session, ids -> topicNames.resolve(request, ids));
+        RequestContext context = request.session().context(decoded.header());
         Iterator<Decision<Object, Object>> decisions;
         try {
-            decisions = dispatcher
-                    .rules()
-                    .decideWithContext(entities, request.session().context(decoded.header()));
+            Iterator<Decision<Object, Object>> faults = hasFault
+                    ? dispatcher.instrumentation().faults().decideWithContext(entities, context)
+                    : Collections.emptyIterator();
+            decisions = dispatcher.rules().decideWithContext(entities, context);
+            // A sweep's fault stands in for the broker, so the test's own rules come first.
+            decisions = faults.hasNext() ? concat(decisions, faults) : decisions;
         } catch (UncheckedIOException e) {
             throw new IOException("closed while topic names were looked up", e);
         }
         return apply(request, entities, decisions);
+    }
+
+    /** Concatenates lazily, because taking a decision applies its rule. */
+    private static <T> Iterator<T> concat(Iterator<T> first, Iterator<T> second) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return first.hasNext() || second.hasNext();
+            }
+
+            @Override
+            public T next() {
+                return first.hasNext() ? first.next() : second.next();
+            }
+        };
     }
 
     private CompletionStage<PipelineResponse> forward(PipelineRequest request) throws IOException {

@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.Handler;
+import dev.wirecord.net.internal.dispatch.ObserverStage;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
@@ -31,7 +32,8 @@ public final class ServerConnection implements Handler {
             Fallback fallback) {
         this.offered = offered;
         this.builtIns = new BuiltIns(offered, authenticator, fallback);
-        this.rules = new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns);
+        this.rules =
+                new ObserverStage(dispatcher, new RuleChain(dispatcher, RuleChain.Precedence.FALL_THROUGH, builtIns));
         this.filters = FilterStage.before(this::afterFilters, dispatcher, session);
         this.authentication = new AuthenticationStage(dispatcher, authenticator, this::route);
     }

@@ -6,11 +6,22 @@ import java.util.concurrent.Executors;
 /** Creates daemon threads for socket I/O. */
 public final class Threads {
 
+    private static final class IoThread extends Thread {
+        IoThread(Runnable task, String name) {
+            super(task, name);
+        }
+    }
+
     private Threads() {}
+
+    /** Returns whether the current thread serves connections, and so runs rules, filters and listeners. */
+    public static boolean isIoThread() {
+        return Thread.currentThread() instanceof IoThread;
+    }
 
     public static ExecutorService named(String name) {
         return Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, name);
+            Thread thread = new IoThread(task, name);
             thread.setDaemon(true);
             return thread;
         });

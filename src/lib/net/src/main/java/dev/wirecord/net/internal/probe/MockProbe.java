@@ -1,0 +1,35 @@
+package dev.wirecord.net.internal.probe;
+
+import dev.wirecord.net.rule.Rules;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Access to a running mock beyond its public API. No method sends a request or calls the observer. Thread-safe. */
+public interface MockProbe {
+
+    /**
+     * Adds the observer.
+     *
+     * @throws IllegalStateException if the mock already has one
+     */
+    void attach(MockObserver observer);
+
+    /** Returns the observer's rules. They apply after the test's own, and {@code clear}, {@code reset} and {@code verify} ignore them. */
+    Rules faults();
+
+    /** Removes the observer and its rules. */
+    void detach();
+
+    /** Returns whether any client is connected. */
+    boolean hasConnections();
+
+    /** Returns the sum of the log end offsets of all partitions. */
+    long writtenRecords();
+
+    /** Returns the name of the topic with an id. */
+    Optional<String> topicName(UUID id);
+
+    /** Returns the in-sync followers of a partition; empty if it does not exist. */
+    List<Integer> inSyncFollowers(String topic, int partition);
+}
