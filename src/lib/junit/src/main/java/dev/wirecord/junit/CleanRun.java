@@ -1,34 +1,35 @@
 package dev.wirecord.junit;
 
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.opentest4j.TestAbortedException;
 
-/** The first invocation of a sweep, which records the test's requests and injects nothing. */
-final class CleanRun implements TestTemplateInvocationContext, BeforeEachCallback, AfterEachCallback, TestWatcher {
+/** An invocation without a fault, which records the test's requests. */
+final class CleanRun extends SweepRun implements AfterTestExecutionCallback, TestExecutionExceptionHandler {
 
     private static final int MAX_WAIT_MINUTES = 10;
 
-    private final int maxRuns;
-    private final LeaderMoves leaderMoves = new LeaderMoves();
-    private final RequestRecorder recorder = new RequestRecorder(leaderMoves);
+    private final String name;
+    private final FaultSweep sweep;
     private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
+    private volatile @Nullable RequestRecorder recorder;
+    private volatile long records = Plan.NEVER_QUIET;
     private volatile Plan plan = Plan.EMPTY;
     private volatile boolean isSelected;
 
-    CleanRun(int maxRuns) {
-        this.maxRuns = maxRuns;
+    CleanRun(String name, FaultSweep sweep) {
+        super(Duration.ofMillis(sweep.quietMillis()), true);
+        this.name = name;
+        this.sweep = sweep;
     }
 
     /** Returns whether JUnit has scheduled this run, which it does not when only other invocations are rerun. */
@@ -48,9 +49,10 @@ final class CleanRun implements TestTemplateInvocationContext, BeforeEachCallbac
             return passed.get(MAX_WAIT_MINUTES, TimeUnit.MINUTES) ? Optional.of(plan) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for the clean run", e);
+            throw new IllegalStateException("Interrupted while waiting for the " + name, e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("The clean run did not finish within " + MAX_WAIT_MINUTES + " minutes", e);
+            throw new IllegalStateException(
+                    "The " + name + " did not finish within " + MAX_WAIT_MINUTES + " minutes", e);
         }
     }
 
@@ -58,29 +60,62 @@ final class CleanRun implements TestTemplateInvocationContext, BeforeEachCallbac
     public String getDisplayName(int index) {
         // The only callback that JUnit makes for a selected invocation before it requests the next one.
         isSelected = true;
-        return "clean run";
+        return name;
     }
 
     @Override
-    public List<Extension> getAdditionalExtensions() {
-        return List.of(this);
+    void onAttach(SweptMock swept) {
+        RequestRecorder started = new RequestRecorder(swept.probe(), swept.isShared());
+        recorder = started;
+        swept.recordWith(started);
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-        InjectedMock.of(context)
-                .startWith(builder ->
-                        builder.filter(leaderMoves.filter()).filter(recorder).start());
-    }
-
-    @Override
-    public void afterEach(ExtensionContext context) {
-        plan = recorder.plan(maxRuns);
-        if (plan.faults().isEmpty() && context.getExecutionException().isEmpty()) {
-            throw new AssertionError(
-                    "No client sent a request to the injected MockBroker, so there is nothing to sweep."
-                            + " Declare a MockBroker parameter and use its address() as bootstrap.servers");
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        boolean hasUnusedMock = mock().filter(swept -> !swept.isShared() && !swept.hasRequests())
+                .isPresent();
+        if (hasUnusedMock
+                && !(failure instanceof TestAbortedException)
+                && SharedMocks.hasSpringAnnotation(context.getRequiredTestClass())) {
+            // The application runs on its context's mock, so the test has waited in vain.
+            throw new AssertionError(nothingToSweep(context), failure);
         }
+        throw failure;
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        if (context.getExecutionException().isEmpty()) {
+            mock().map(SweptMock::activity)
+                    .filter(activity -> activity.awaitQuiet(activity.maxWait()))
+                    .ifPresent(activity -> records = activity.records());
+        }
+    }
+
+    @Override
+    void onEnd(ExtensionContext context) {
+        RequestRecorder finished = recorder;
+        recorder = null;
+        plan = finished == null ? Plan.EMPTY : finished.plan(sweep, records);
+        if (plan.faults().isEmpty() && context.getExecutionException().isEmpty()) {
+            throw new AssertionError(nothingToSweep(context));
+        }
+    }
+
+    private String nothingToSweep(ExtensionContext context) {
+        if (mock().filter(SweptMock::isShared).isPresent()) {
+            return "No client sent a request to the shared MockBroker during the " + name
+                    + " that a fault can affect, so there is nothing to sweep. Use its address() as bootstrap.servers,"
+                    + " and let the test trigger some work";
+        }
+        if (SharedMocks.hasSpringAnnotation(context.getRequiredTestClass())) {
+            return "No client sent a request to an injected MockBroker, so there is nothing to sweep. To sweep the context's"
+                    + " MockBroker bean, declare a field @Autowired MockBroker kafka, and remove the MockBroker parameters of"
+                    + " the test and of its @BeforeEach and @AfterEach methods";
+        }
+        return "No client sent a request to the injected MockBroker, so there is nothing to sweep. Declare a MockBroker"
+                + " parameter and use its address() as bootstrap.servers. To sweep a mock that is already running, keep it"
+                + " in a field and declare no such parameter";
     }
 
     @Override

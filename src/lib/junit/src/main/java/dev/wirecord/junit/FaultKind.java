@@ -2,6 +2,10 @@ package dev.wirecord.junit;
 
 /** What goes wrong with a request. When runs are capped, earlier kinds are preferred. */
 enum FaultKind {
+    /** The broker rejects the request with an error that the client does not retry. */
+    FATAL_ERROR("fatal error"),
+    /** The request takes effect, and the response has an error that the client does not retry. */
+    FATAL_ERROR_AFTER_HANDLING("fatal error after handling"),
     /** The broker handles the request, and the connection closes before the response. */
     LOST_RESPONSE("lost response"),
     /** The broker rejects this request and the following ones for a period. */
@@ -25,6 +29,14 @@ enum FaultKind {
 
     String description() {
         return description;
+    }
+
+    boolean isFatal() {
+        return this == FATAL_ERROR || this == FATAL_ERROR_AFTER_HANDLING;
+    }
+
+    boolean isErrorAfterHandling() {
+        return this == ERROR_AFTER_HANDLING || this == FATAL_ERROR_AFTER_HANDLING;
     }
 
     boolean isOutage() {

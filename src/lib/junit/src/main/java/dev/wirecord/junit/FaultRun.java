@@ -1,85 +1,129 @@
 package dev.wirecord.junit;
 
-import java.util.List;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.Extension;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.opentest4j.TestAbortedException;
 
 /** An invocation with one fault. It adds the rule to failures, and is aborted if the fault did not fire. */
-final class FaultRun
-        implements TestTemplateInvocationContext,
-                BeforeEachCallback,
-                AfterEachCallback,
-                TestExecutionExceptionHandler,
-                LifecycleMethodExecutionExceptionHandler {
+final class FaultRun extends SweepRun
+        implements AfterTestExecutionCallback, TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
 
+    private final Fault fault;
     private final FaultRule rule;
+    private final long cleanRecords;
+    private final Summary summary;
+    private volatile boolean hasReportedError;
 
-    FaultRun(FaultRule rule) {
-        this.rule = rule;
+    FaultRun(Fault fault, FaultSweep sweep, long cleanRecords, Summary summary) {
+        super(Duration.ofMillis(sweep.quietMillis()), cleanRecords != Plan.NEVER_QUIET);
+        this.fault = fault;
+        this.rule = new FaultRule(fault, Duration.ofMillis(sweep.outageMillis()));
+        this.cleanRecords = cleanRecords;
+        this.summary = summary;
     }
 
     @Override
     public String getDisplayName(int index) {
-        return rule.name();
+        return fault.name();
     }
 
     @Override
-    public List<Extension> getAdditionalExtensions() {
-        return List.of(this);
+    void onAttach(SweptMock swept) {
+        rule.install(swept);
+    }
+
+    /** Fails a test whose assertions cannot have seen the duplicates or redeliveries that the fault has caused. */
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        if (mock().isEmpty()
+                || cleanRecords == Plan.NEVER_QUIET
+                || context.getExecutionException().isPresent()) {
+            return;
+        }
+        ClientActivity activity = mock().orElseThrow().activity();
+        long seen = activity.records();
+        activity.awaitQuiet(activity.maxWait());
+        if (rule.hasFired() && !hasReportedError && activity.records() > Math.max(seen, cleanRecords)) {
+            throw new AssertionError(fault.name()
+                    + "\nThe test ended before the clients had reacted to the fault: afterwards, records were written or"
+                    + " delivered again. Call kafka.verify() before asserting on the application's state, so that the"
+                    + " sweep waits for the clients");
+        }
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-        InjectedMock.of(context).startWith(rule::start);
-    }
-
-    @Override
-    public void afterEach(ExtensionContext context) {
+    void onEnd(ExtensionContext context) {
         if (!rule.hasFired() && context.getExecutionException().isEmpty()) {
-            throw new TestAbortedException("The fault never fired: " + rule.name()
-                    + ". This run sent other requests than the clean run, or the test's own rule responded first,"
-                    + " or the test removed all rules");
+            throw new TestAbortedException("The fault never fired: " + fault.name()
+                    + ". This run sent other requests than the clean run, or the test's own rule responded first");
         }
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw explain(failure);
+        acceptOrThrow(failure);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw explain(failure);
+        acceptOrThrow(failure);
+        throw new TestAbortedException(
+                "A @BeforeEach method reported the fatal error, so the test cannot run", failure);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw explain(failure);
+        acceptOrThrow(failure);
     }
 
-    private Throwable explain(Throwable failure) {
+    private void acceptOrThrow(Throwable failure) throws Throwable {
         if (failure instanceof TestAbortedException) {
-            return failure;
-        }
-        if (rule.isReportedAsUnapplied(failure)) {
-            return new TestAbortedException(
-                    "The fault had not fired when the test called verify(): " + rule.name(), failure);
+            throw failure;
         }
         if (!rule.hasFired()) {
-            return new AssertionError(
-                    "Failed before the fault fired (" + rule.name() + "), so the test is flaky or depends on an"
+            throw new AssertionError(
+                    "Failed before the fault fired (" + fault.name() + "), so the test is flaky or depends on an"
                             + " earlier run: " + failure,
                     failure);
         }
-        return new AssertionError(
-                rule.name() + "\n" + failure + "\nTo reproduce, add this rule before any client starts:\n"
-                        + rule.source(),
-                failure);
+        if (!FatalErrors.isReportedBy(failure, fault)) {
+            throw new AssertionError(explain(failure), failure);
+        }
+        hasReportedError = true;
+    }
+
+    private String explain(Throwable failure) {
+        StringBuilder text = new StringBuilder(fault.name() + "\n" + failure + "\n");
+        if (fault.kind().isFatal() && !(failure instanceof AssertionError)) {
+            text.append("If this exception reports the failed send, keep the client's exception as its cause,")
+                    .append(" or catch it in the test.\n");
+        }
+        if (mock().filter(SweptMock::hasReadLateRecords).isPresent()) {
+            text.append("The sweep made the test wait for the clients. Outside a sweep, wait for their last effect,")
+                    .append(" as with awaitCommitted.\n");
+        }
+        String when = mock().filter(SweptMock::isShared).isPresent()
+                ? "at the start of the test, once the application has warmed up"
+                : "before any client starts";
+        return text + "To reproduce, add this rule " + when + ":\n" + rule.source();
+    }
+
+    @Override
+    public void testSuccessful(ExtensionContext context) {
+        summary.add(fault, hasReportedError ? Summary.Result.REPORTED_ERROR : Summary.Result.PASSED, true);
+    }
+
+    @Override
+    public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+        summary.add(fault, Summary.Result.FAILED, rule.hasFired());
+    }
+
+    @Override
+    public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
+        summary.add(fault, rule.hasFired() ? Summary.Result.ABORTED : Summary.Result.NEVER_FIRED, rule.hasFired());
     }
 }

@@ -13,12 +13,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs a test once without faults, and then once for each of its requests and each fault that a Kafka cluster can produce
+ * Runs a test twice without faults, and then once for each of its requests and each fault that a Kafka cluster can produce
  * for that request. Use it instead of {@code @Test}. Every run gets a new {@link MockBroker}, which {@link
- * MockBrokerExtension} injects.
+ * MockBrokerExtension} injects. A test without such a parameter is swept on the mock in its fields, such as a Spring bean,
+ * which is {@linkplain MockBroker#clear cleared} after each run.
  *
  * <pre>
- * &#64;FaultSweep
+ * &#64;FaultSweep(fatalErrors = true)
  * void storesEachOrderOnce(MockBroker kafka) {
  *     new OrderService(kafka.address()).place("17");
  *     assertEquals(1, kafka.topic("orders").records().size());
@@ -26,7 +27,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * </pre>
  *
  * <p>A failure shows the rule that reproduces it. A run whose fault never fired is aborted, and faults that were left out are
- * reported as one skipped invocation. If the clean run fails, no faults are injected.
+ * reported as one skipped invocation. If a run without faults fails, no faults are injected. The sweep prints a
+ * summary, and fails if no fault fired.
+ *
+ * <p>When the test reads records, offsets or exchanges from the mock, or calls {@link MockBroker#verify()}, it first waits
+ * until the clients have reacted to the fault.
  *
  * <p>Runs are sequential and time out after 60 seconds each. {@link Execution} and {@link Timeout} on the test method
  * override that.
@@ -41,7 +46,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @SuppressWarnings("exports") // only JUnit needs access to FaultSweepExtension
 public @interface FaultSweep {
 
-    /** Returns the maximum number of runs with a fault. They are spread over kinds of faults, APIs and requests. */
+    /** Returns the maximum number of runs with a fault. Every pair of API and fault kind gets one before any gets another. */
     int maxRuns() default 50;
 
     /**
@@ -49,4 +54,17 @@ public @interface FaultSweep {
      * if it exceeds their timeouts, such as the producer's {@code delivery.timeout.ms}.
      */
     long outageMillis() default 2000;
+
+    /**
+     * Returns whether Produce requests also get errors that producers do not retry, before or after the records are written.
+     * They reach the application's error handling with default timeouts. A run passes if the test throws the client's exception,
+     * or an exception caused by it.
+     */
+    boolean fatalErrors() default false;
+
+    /**
+     * Returns for how many milliseconds the clients must be quiet before the test reads the mock. While a failed request has not
+     * been retried, the sweep waits six times as long. Raise it for an application with slow processing or a long backoff.
+     */
+    long quietMillis() default 500;
 }

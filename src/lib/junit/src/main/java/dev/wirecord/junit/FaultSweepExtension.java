@@ -1,6 +1,5 @@
 package dev.wirecord.junit;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,12 +27,20 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
                 .orElseThrow();
         requirePositive("maxRuns", sweep.maxRuns());
         requirePositive("outageMillis", sweep.outageMillis());
-        CleanRun clean = new CleanRun(sweep.maxRuns());
-        // Lazy, because the other invocations are known only after JUnit has executed the first.
+        requirePositive("quietMillis", sweep.quietMillis());
+        // A cold JVM is slow, and an application that has just started sends requests that it never sends again.
+        CleanRun warmUp = new CleanRun("warm-up run", sweep);
+        CleanRun clean = new CleanRun("clean run", sweep);
+        // Lazy, because each step depends on the result of the one before it.
         return Stream.<Supplier<Stream<TestTemplateInvocationContext>>>of(
-                        () -> Stream.of(clean),
-                        () -> invocations(plan(clean, context), Duration.ofMillis(sweep.outageMillis())))
+                        () -> Stream.of(warmUp),
+                        () -> hasFailed(warmUp, context) ? Stream.empty() : Stream.of(clean),
+                        () -> faultRuns(plan(warmUp, clean, context), sweep, context))
                 .flatMap(Supplier::get);
+    }
+
+    private static boolean hasFailed(CleanRun run, ExtensionContext context) {
+        return run.isSelected() && run.awaitPlan(context.getExecutionMode()).isEmpty();
     }
 
     private static void requirePositive(String attribute, long value) {
@@ -42,19 +49,25 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
         }
     }
 
-    private static Plan plan(CleanRun clean, ExtensionContext context) {
+    private static Plan plan(CleanRun warmUp, CleanRun clean, ExtensionContext context) {
         PlanFile file = new PlanFile(context);
         if (!clean.isSelected()) {
-            return file.load();
+            return hasFailed(warmUp, context) ? Plan.EMPTY : file.load();
         }
         Optional<Plan> plan = clean.awaitPlan(context.getExecutionMode());
         plan.ifPresent(file::save);
         return plan.orElse(Plan.EMPTY);
     }
 
-    private static Stream<TestTemplateInvocationContext> invocations(Plan plan, Duration outage) {
+    private static Stream<TestTemplateInvocationContext> faultRuns(
+            Plan plan, FaultSweep sweep, ExtensionContext context) {
+        Summary summary = new Summary(
+                context.getRequiredTestClass().getSimpleName() + "."
+                        + context.getRequiredTestMethod().getName(),
+                plan);
+        context.getStore(ExtensionContext.Namespace.create(Summary.class)).put(Summary.class, summary);
         return Stream.concat(
-                plan.faults().stream().map(fault -> new FaultRun(new FaultRule(fault, outage))),
+                plan.faults().stream().map(fault -> new FaultRun(fault, sweep, plan.records(), summary)),
                 plan.leftOut() == 0 ? Stream.empty() : Stream.of(new LeftOut(plan)));
     }
 

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The faults that a Kafka cluster can produce for each API. A broker returns each error here in every version of its API, so a
@@ -65,11 +66,13 @@ final class FaultTable {
                     .where("", "request.acks() == -1", request -> request.acks() == -1)
                     .failsWith(NOT_ENOUGH_REPLICAS)
                     .with(ERROR_AFTER_HANDLING, NOT_ENOUGH_REPLICAS_AFTER_APPEND)
-                    .with(RESPONSE_OUTAGE, LEADER_MOVE),
+                    .with(RESPONSE_OUTAGE, LEADER_MOVE)
+                    .withFatalErrors(),
             new Selector<>(ProduceRequest.class)
                     .where("acks=1", "request.acks() == 1", request -> request.acks() == 1)
                     .failsWith(NOT_LEADER_OR_FOLLOWER)
-                    .with(RESPONSE_OUTAGE, LEADER_MOVE),
+                    .with(RESPONSE_OUTAGE, LEADER_MOVE)
+                    .withFatalErrors(),
             // There is no response that could be lost or carry an error.
             new Selector<>(ProduceRequest.class)
                     .where("acks=0", "request.acks() == 0", request -> request.acks() == 0)
@@ -130,6 +133,15 @@ final class FaultTable {
             // No error applies to every Metadata request, so its outage closes connections.
             new Selector<>(MetadataRequest.class).with(LOST_RESPONSE, OUTAGE));
 
+    /** For a shared mock, whose offsets differ between runs. Empty polls within a fetch session name no partitions. */
+    static final Selector<FetchRequest> ANY_FETCH = new Selector<>(FetchRequest.class)
+            .where(
+                    "",
+                    "!request.topics().isEmpty()",
+                    request -> !request.topics().isEmpty())
+            .failsWith(NOT_LEADER_OR_FOLLOWER)
+            .with(LEADER_MOVE);
+
     private FaultTable() {}
 
     /** Returns the selector for a request other than Fetch; empty if the request is not swept. */
@@ -169,7 +181,7 @@ final class FaultTable {
         if (fetch.matches()) {
             return fetch(Integer.parseInt(fetch.group(1)), Long.parseLong(fetch.group(2)));
         }
-        return SELECTORS.stream()
+        return Stream.concat(SELECTORS.stream(), Stream.of(ANY_FETCH))
                 .filter(selector -> selector.name().equals(name))
                 .findFirst()
                 .orElseGet(() -> other(type));

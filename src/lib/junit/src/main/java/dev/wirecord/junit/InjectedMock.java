@@ -5,7 +5,7 @@ import dev.wirecord.net.MockBrokerBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -21,7 +21,7 @@ final class InjectedMock implements AutoCloseable, ExtensionContext.Store.Closea
     private static final int DEFAULT_BROKERS = 3;
 
     private final List<MockBrokerExtension> extensions = new ArrayList<>();
-    private Function<MockBrokerBuilder, MockBroker> starter = MockBrokerBuilder::start;
+    private Consumer<MockBroker> listener = started -> {};
     private @Nullable MockBroker mock;
 
     static InjectedMock of(ExtensionContext context) {
@@ -42,16 +42,17 @@ final class InjectedMock implements AutoCloseable, ExtensionContext.Store.Closea
         return extensions.indexOf(extension) == 0;
     }
 
-    /** Replaces the step that starts the configured builder. */
-    synchronized void startWith(Function<MockBrokerBuilder, MockBroker> newStarter) {
-        starter = newStarter;
+    /** Sets the listener that gets the mock before the test does. */
+    synchronized void onStart(Consumer<MockBroker> newListener) {
+        listener = newListener;
     }
 
     synchronized MockBroker get() {
         if (mock == null) {
             MockBrokerBuilder builder = MockBroker.builder().brokers(DEFAULT_BROKERS);
             extensions.forEach(extension -> extension.configure(builder));
-            mock = starter.apply(builder);
+            mock = builder.start();
+            listener.accept(mock);
         }
         return mock;
     }

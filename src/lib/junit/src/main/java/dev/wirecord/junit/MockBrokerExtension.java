@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Injects a {@link MockBroker} into the parameters of test, {@code @BeforeEach} and {@code @AfterEach} methods. Each test gets
  * a new mock, which is closed after the test. It has three brokers by default, so that leaders can move.
  *
+ * <p>Parameters with Spring's {@code @Autowired} are left to Spring.
+ *
  * <p>Register it with {@code @ExtendWith}, or in a field to configure the mock. {@link FaultSweep} registers it implicitly.
  *
  * <pre>
@@ -51,6 +53,7 @@ public final class MockBrokerExtension implements BeforeEachCallback, ParameterR
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         // JUnit rejects a parameter that several resolvers support.
         return parameter.getParameter().getType() == MockBroker.class
+                && !SharedMocks.isResolvedBySpring(parameter.getParameter())
                 && InjectedMock.find(context)
                         .map(mock -> mock.isResolvedBy(this))
                         .orElse(true);

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The faults of a sweep.
@@ -23,32 +24,35 @@ import java.util.function.Function;
  * @param faults those that get a run, in request order
  * @param leftOut the number of the others
  * @param reason names the others, and why they are left out
+ * @param pairs the number of pairs of API and fault kind among all faults
+ * @param records the number of records that the clean run wrote or delivered, or {@link #NEVER_QUIET}
  */
-record Plan(List<Fault> faults, int leftOut, String reason) {
+record Plan(List<Fault> faults, int leftOut, String reason, int pairs, long records) {
 
-    static final Plan EMPTY = new Plan(List.of(), 0, "");
+    /** The clients of the clean run did not stop working, so its number of records depends on timing. */
+    static final long NEVER_QUIET = -1;
+
+    static final Plan EMPTY = new Plan(List.of(), 0, "", 0, 0);
 
     /**
-     * Chooses at most {@code maxRuns} faults, in turn from each kind, and within a kind from each API.
+     * Chooses at most {@code maxRuns} faults. Every pair of API and fault kind gets a run before any gets another.
      *
      * @param withoutReplica leader moves that the cluster cannot perform
      */
-    static Plan of(List<Fault> possible, List<Fault> withoutReplica, int maxRuns) {
+    static Plan of(List<Fault> possible, List<Fault> withoutReplica, int maxRuns, long records) {
         List<Fault> byPreference = possible.stream()
-                .sorted(Comparator.comparing(Fault::kind).thenComparing(fault -> FaultTable.rank(fault.selector())))
+                .sorted(Comparator.comparing((Fault fault) -> FaultTable.rank(fault.selector()))
+                        .thenComparing(Fault::kind))
                 .toList();
-        List<Fault> ordered = alternate(
-                byPreference,
-                Fault::kind,
-                ofKind -> alternate(ofKind, fault -> fault.selector().api(), Plan::spread));
+        List<Fault> ordered = alternatePairs(byPreference);
         Set<Fault> chosen = new HashSet<>(ordered.subList(0, Math.min(maxRuns, ordered.size())));
         List<Fault> capped =
                 byPreference.stream().filter(fault -> !chosen.contains(fault)).toList();
 
         List<String> reasons = new ArrayList<>();
         if (!capped.isEmpty()) {
-            reasons.add("Beyond maxRuns = " + maxRuns + ": " + summary(capped) + ". Set maxRuns = " + possible.size()
-                    + " to run them.");
+            reasons.add("Beyond maxRuns = " + maxRuns + ": " + cappedSummary(capped, chosen) + ". Set maxRuns = "
+                    + possible.size() + " to run them.");
         }
         if (!withoutReplica.isEmpty()) {
             reasons.add("No second in-sync replica: " + summary(withoutReplica)
@@ -57,17 +61,21 @@ record Plan(List<Fault> faults, int leftOut, String reason) {
         return new Plan(
                 possible.stream().filter(chosen::contains).toList(),
                 capped.size() + withoutReplica.size(),
-                String.join(" ", reasons));
+                String.join(" ", reasons),
+                (int) Stream.concat(possible.stream(), withoutReplica.stream())
+                        .map(Fault::pair)
+                        .distinct()
+                        .count(),
+                records);
     }
 
-    /** Groups faults by a key, orders each group, and takes from the groups in turn. */
-    private static List<Fault> alternate(
-            List<Fault> faults, Function<Fault, Object> key, Function<List<Fault>, List<Fault>> order) {
+    /** Groups faults by their pair, and takes from the groups in turn. */
+    private static List<Fault> alternatePairs(List<Fault> faults) {
         Deque<Iterator<Fault>> groups = new ArrayDeque<>();
         faults.stream()
-                .collect(groupingBy(key, LinkedHashMap::new, toList()))
+                .collect(groupingBy(Fault::pair, LinkedHashMap::new, toList()))
                 .values()
-                .forEach(group -> groups.add(order.apply(group).iterator()));
+                .forEach(group -> groups.add(spread(group).iterator()));
         List<Fault> result = new ArrayList<>();
         while (!groups.isEmpty()) {
             Iterator<Fault> group = groups.remove();
@@ -79,13 +87,16 @@ record Plan(List<Fault> faults, int leftOut, String reason) {
         return result;
     }
 
-    /** Orders faults so that every prefix covers the whole run: the first, the last, and then by bisection. */
+    /**
+     * Orders faults so that every prefix covers the whole run: the first, the middle, the last, and then by bisection. The last
+     * does not come second, because a run with other batching often has fewer requests.
+     */
     private static List<Fault> spread(List<Fault> faults) {
         if (faults.size() <= 2) {
             return faults;
         }
         int last = faults.size() - 1;
-        List<Fault> result = new ArrayList<>(List.of(faults.get(0), faults.get(last)));
+        List<Fault> result = new ArrayList<>(List.of(faults.get(0)));
         Deque<int[]> gaps = new ArrayDeque<>();
         gaps.add(new int[] {0, last});
         while (!gaps.isEmpty()) {
@@ -97,17 +108,23 @@ record Plan(List<Fault> faults, int leftOut, String reason) {
                 gaps.add(new int[] {middle, gap[1]});
             }
         }
+        result.add(2, faults.get(last));
         return result;
     }
 
+    /** Names the pairs without any run, and only counts the other faults. */
+    private static String cappedSummary(List<Fault> capped, Set<Fault> chosen) {
+        Set<String> covered = chosen.stream().map(Fault::pair).collect(toSet());
+        List<Fault> uncovered =
+                capped.stream().filter(fault -> !covered.contains(fault.pair())).toList();
+        int repeats = capped.size() - uncovered.size();
+        return Stream.of(summary(uncovered), repeats == 0 ? "" : "covered pairs at other requests (" + repeats + ")")
+                .filter(part -> !part.isEmpty())
+                .collect(joining(", "));
+    }
+
     private static String summary(Collection<Fault> faults) {
-        return faults.stream()
-                .collect(groupingBy(
-                        fault -> fault.selector().api() + " " + fault.kind().description(),
-                        LinkedHashMap::new,
-                        counting()))
-                .entrySet()
-                .stream()
+        return faults.stream().collect(groupingBy(Fault::pair, LinkedHashMap::new, counting())).entrySet().stream()
                 .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
                 .collect(joining(", "));
     }

@@ -36,7 +36,11 @@ final class PlanFile {
     }
 
     void save(Plan plan) {
-        List<String> lines = new ArrayList<>(List.of(String.valueOf(plan.leftOut()), plan.reason()));
+        List<String> lines = new ArrayList<>(List.of(
+                String.valueOf(plan.leftOut()),
+                plan.reason(),
+                String.valueOf(plan.pairs()),
+                String.valueOf(plan.records())));
         for (Fault fault : plan.faults()) {
             lines.add(String.join(
                     SEPARATOR,
@@ -59,12 +63,17 @@ final class PlanFile {
         try {
             List<String> lines = Files.readAllLines(file);
             List<Fault> faults = new ArrayList<>();
-            for (String line : lines.subList(2, lines.size())) {
+            for (String line : lines.subList(4, lines.size())) {
                 String[] fields = line.split(SEPARATOR, -1);
                 Selector<?> selector = FaultTable.named(Class.forName(fields[1], false, loader), fields[2]);
                 faults.add(new Fault(FaultKind.valueOf(fields[0]), selector, Integer.parseInt(fields[3])));
             }
-            return new Plan(faults, Integer.parseInt(lines.get(0)), lines.get(1));
+            return new Plan(
+                    faults,
+                    Integer.parseInt(lines.get(0)),
+                    lines.get(1),
+                    Integer.parseInt(lines.get(2)),
+                    Long.parseLong(lines.get(3)));
         } catch (IOException | ClassNotFoundException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new ExtensionConfigurationException(
                     "Cannot rerun a single invocation without the faults of an earlier sweep in " + file

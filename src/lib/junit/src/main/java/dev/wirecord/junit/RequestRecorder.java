@@ -1,38 +1,22 @@
 package dev.wirecord.junit;
 
-import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.kafka.AddOffsetsToTxnRequest;
-import dev.wirecord.kafka.AddPartitionsToTxnRequest;
-import dev.wirecord.kafka.EndTxnRequest;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.MetadataRequest;
-import dev.wirecord.kafka.ProduceRequest;
-import dev.wirecord.net.filter.Filter;
-import dev.wirecord.net.filter.FilterContext;
-import dev.wirecord.net.filter.Next;
-import dev.wirecord.net.filter.Request;
-import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.ObservedResponse;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
-/**
- * Collects the faults for the requests of the clean run. As the last filter it sees exactly the requests that rules count.
- * Thread-safe.
- */
-final class RequestRecorder implements Filter {
-
-    /** Equal requests of these types are separate steps of the application. Of other types, they are polls or retries. */
-    private static final Set<Class<?>> REPEATABLE = Set.of(
-            ProduceRequest.class, AddPartitionsToTxnRequest.class, AddOffsetsToTxnRequest.class, EndTxnRequest.class);
+/** Collects the faults for the requests of a clean run. It sees exactly the requests that rules count. Thread-safe. */
+final class RequestRecorder {
 
     private record Call(Selector<?> selector, int number, boolean canMoveLeader, boolean hasMember) {}
 
@@ -41,45 +25,45 @@ final class RequestRecorder implements Filter {
     /** The first request that fetched a partition at its current offset. */
     private record Position(long offset, Call call) {}
 
-    private final LeaderMoves leaderMoves;
+    private final MockProbe probe;
+    private final boolean isShared;
     private final Map<String, Integer> counts = new HashMap<>();
-    private final Set<Object> seen = new HashSet<>();
+    private final Repeats repeats = new Repeats();
     private final Map<FetchedPartition, Position> positions = new HashMap<>();
     private final Set<Call> calls = new LinkedHashSet<>();
 
-    RequestRecorder(LeaderMoves leaderMoves) {
-        this.leaderMoves = leaderMoves;
+    /**
+     * Creates a recorder.
+     *
+     * @param isShared whether the mock outlives a run, so that offsets differ between runs
+     */
+    RequestRecorder(MockProbe probe, boolean isShared) {
+        this.probe = probe;
+        this.isShared = isShared;
     }
 
-    @Override
-    public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
-        Object body;
-        try {
-            body = request.body();
-        } catch (KafkaCodecException e) {
-            // Rules do not count a malformed request either.
-            return next.send(request);
+    /** Records a request, and returns the listener for its response. */
+    Consumer<ObservedResponse> onRequest(Object request, InetSocketAddress client) {
+        if (!(request instanceof FetchRequest fetch)) {
+            add(request);
+        } else if (isShared) {
+            addIfMoved(client, fetch);
+        } else {
+            addPositions(client, fetch);
+            return response -> {
+                if (response.body().orElse(null) instanceof FetchResponse fetched) {
+                    addFetchesWithRecords(client, fetched);
+                }
+            };
         }
-        if (!(body instanceof FetchRequest fetch)) {
-            add(body);
-            return next.send(request);
-        }
-        addPositions(context.remoteAddress(), fetch);
-        return next.send(request).thenApply(response -> {
-            if (response.hasBody() && response.body() instanceof FetchResponse fetched) {
-                addFetchesWithRecords(context.remoteAddress(), fetched);
-            }
-            return response;
-        });
+        return response -> {};
     }
 
     private synchronized void add(Object request) {
         FaultTable.find(request).ifPresent(selector -> {
             Call call = call(selector, counts.merge(selector.name(), 1, Integer::sum), request);
             // When and how often clients refresh their metadata depends on timing.
-            boolean isNew = request instanceof MetadataRequest
-                    ? call.number() == 1
-                    : REPEATABLE.contains(request.getClass()) || seen.add(request);
+            boolean isNew = request instanceof MetadataRequest ? call.number() == 1 : repeats.isNew(request);
             if (isNew) {
                 calls.add(call);
             }
@@ -90,8 +74,27 @@ final class RequestRecorder implements Filter {
         return new Call(
                 selector,
                 number,
-                leaderMoves.find(request).isPresent(),
+                LeaderMove.of(request, probe).isPresent(),
                 GroupMember.of(request).isPresent());
+    }
+
+    /** Adds a fetch that follows a delivery. The one that got the records was already waiting when the run began. */
+    private synchronized void addIfMoved(InetSocketAddress client, FetchRequest fetch) {
+        Selector<?> selector = FaultTable.ANY_FETCH;
+        if (!selector.matches(fetch)) {
+            return;
+        }
+        Call call = call(selector, counts.merge(selector.name(), 1, Integer::sum), fetch);
+        for (FetchRequest.FetchTopic topic : fetch.topics()) {
+            for (FetchRequest.FetchPartition partition : topic.partitions()) {
+                Position old = positions.put(
+                        new FetchedPartition(client, topic.topic(), topic.topicId(), partition.partition()),
+                        new Position(partition.fetchOffset(), call));
+                if (old == null || old.offset() != partition.fetchOffset()) {
+                    calls.add(call);
+                }
+            }
+        }
     }
 
     private synchronized void addPositions(InetSocketAddress client, FetchRequest fetch) {
@@ -126,7 +129,7 @@ final class RequestRecorder implements Filter {
     }
 
     /** Returns the plan for the requests so far. */
-    synchronized Plan plan(int maxRuns) {
+    synchronized Plan plan(FaultSweep sweep, long records) {
         List<Fault> possible = new ArrayList<>();
         List<Fault> withoutReplica = new ArrayList<>();
         for (Call call : calls) {
@@ -134,11 +137,12 @@ final class RequestRecorder implements Filter {
                 Fault fault = new Fault(kind, call.selector(), call.number());
                 if (kind == FaultKind.LEADER_MOVE && !call.canMoveLeader()) {
                     withoutReplica.add(fault);
-                } else if (kind != FaultKind.FENCED_MEMBER || call.hasMember()) {
+                } else if ((kind != FaultKind.FENCED_MEMBER || call.hasMember())
+                        && (!kind.isFatal() || sweep.fatalErrors())) {
                     possible.add(fault);
                 }
             }
         }
-        return Plan.of(possible, withoutReplica, maxRuns);
+        return Plan.of(possible, withoutReplica, sweep.maxRuns(), records);
     }
 }

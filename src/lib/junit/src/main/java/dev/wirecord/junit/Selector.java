@@ -57,6 +57,12 @@ final class Selector<Q> {
         return with(FaultKind.ERROR, error).with(FaultKind.OUTAGE, error).with(FaultKind.LOST_RESPONSE);
     }
 
+    /** Adds the faults that fail a send. */
+    Selector<Q> withFatalErrors() {
+        return with(FaultKind.FATAL_ERROR, FatalErrors.BEFORE_HANDLING)
+                .with(FaultKind.FATAL_ERROR_AFTER_HANDLING, FatalErrors.AFTER_HANDLING);
+    }
+
     Class<Q> type() {
         return type;
     }

@@ -29,10 +29,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** How a sweep behaves in JUnit. Most fixtures send ListGroups, which has exactly one fault. */
 class FaultSweepTest {
 
+    static final String WARM_UP = "warm-up run";
     static final String CLEAN = "clean run";
     static final String LEADER_MOVE = "Produce #2: leader move";
-    private static final String FIRST = "ListGroups #1: lost response";
-    private static final String SECOND = "ListGroups #2: lost response";
+    static final String FIRST = "ListGroups #1: lost response";
+    static final String SECOND = "ListGroups #2: lost response";
 
     static class InLifecycleMethods {
 
@@ -41,7 +42,7 @@ class FaultSweepTest {
             assertTrue(listGroups(kafka, "Stable"));
         }
 
-        @FaultSweep
+        @QuickSweep
         void test() {}
 
         @AfterEach
@@ -56,7 +57,7 @@ class FaultSweepTest {
             fail("broken");
         }
 
-        @FaultSweep
+        @QuickSweep
         @Execution(ExecutionMode.CONCURRENT)
         void test() {}
     }
@@ -66,7 +67,7 @@ class FaultSweepTest {
         @RegisterExtension
         static final MockBrokerExtension MOCK = new MockBrokerExtension(builder -> builder.brokers(1));
 
-        @FaultSweep(maxRuns = 1)
+        @FaultSweep(maxRuns = 1, quietMillis = 1)
         void test(MockBroker kafka) throws InterruptedException {
             new SweptMethods().capped(kafka);
         }
@@ -91,7 +92,7 @@ class FaultSweepTest {
     void aFailureNamesTheFaultAndPrintsItsRule() {
         Sweep sweep = sweep("needsSecondResponse");
 
-        assertEquals(List.of(CLEAN, FIRST, SECOND), sweep.names());
+        assertEquals(List.of(WARM_UP, CLEAN, FIRST, SECOND), sweep.names());
         assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
         assertEquals("""
                 ListGroups #2: lost response
@@ -114,17 +115,18 @@ class FaultSweepTest {
     void aFailedCleanRunEndsTheSweep() {
         Sweep sweep = sweep("alwaysFails");
 
-        assertEquals(List.of(CLEAN), sweep.names());
-        assertEquals("broken", sweep.run(CLEAN).message());
+        assertEquals(List.of(WARM_UP), sweep.names());
+        assertEquals("broken", sweep.run(WARM_UP).message());
+        assertEquals(List.of(WARM_UP, CLEAN), sweep("failsWhenWarm").names());
         assertEquals(
-                List.of(CLEAN),
+                List.of(WARM_UP),
                 Sweep.of(Sweep.parallel(2), selectClass(FailingConstructor.class))
                         .names());
     }
 
     @Test
     void aTestWithoutRequestsFails() {
-        Run run = sweep("sendsNothing").run(CLEAN);
+        Run run = sweep("sendsNothing").run(WARM_UP);
 
         assertEquals(Status.FAILED, run.status());
         assertTrue(run.message().startsWith("No client sent a request to the injected MockBroker"), run::toString);
@@ -138,15 +140,54 @@ class FaultSweepTest {
         assertEquals(
                 "outageMillis of @FaultSweep must be positive, but was -1",
                 sweep("negativeOutage").containerFailures().get(0));
+        assertEquals(
+                "quietMillis of @FaultSweep must be positive, but was 0",
+                sweep("noQuietPeriod").containerFailures().get(0));
     }
 
     @Test
     void aFaultThatNeverFiredIsAborted() {
         Sweep sweep = sweep("sendsLessLater");
 
-        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL));
+        assertEquals(List.of(WARM_UP, CLEAN, FIRST), sweep.names(Status.SUCCESSFUL));
         assertEquals(List.of(SECOND), sweep.names(Status.ABORTED));
         assertTrue(sweep.run(SECOND).message().startsWith("The fault never fired: " + SECOND));
+    }
+
+    @Test
+    void aSweepInWhichNoFaultFiredFails() {
+        for (Map<String, String> config : List.of(Map.<String, String>of(), Sweep.parallel(2))) {
+            Sweep sweep = sweep("sendsNothingLater", config);
+
+            assertEquals(List.of(FIRST), sweep.names(Status.ABORTED));
+            assertEquals(1, sweep.containerFailures().size());
+            assertTrue(
+                    sweep.containerFailures()
+                            .get(0)
+                            .startsWith("No fault fired in the sweep of SweptMethods.sendsNothingLater"),
+                    sweep::toString);
+        }
+    }
+
+    @Test
+    void faultsOutliveClearAndReset() {
+        assertEquals(List.of(SECOND), sweep("removesAllRules").names(Status.FAILED));
+    }
+
+    @Test
+    void thePlanComesFromTheWarmRun() {
+        assertEquals(List.of(WARM_UP, CLEAN, FIRST), sweep("sendsMoreWhenCold").names());
+    }
+
+    @Test
+    void aSweepEndsWithOneSummary() {
+        assertEquals("""
+                Fault sweep of SweptMethods.sendsLessLater: 1 of 2 faults fired, covering 1 of 1 pairs of API and fault kind
+                  1 passed
+                  1 never fired: ListGroups #2: lost response
+                """, sweep("sendsLessLater").output());
+        assertEquals(List.of(), sweep("sendsLessLater").containerFailures());
+        assertEquals("", sweep("alwaysFails").output());
     }
 
     @Test
@@ -162,7 +203,7 @@ class FaultSweepTest {
     void theTestsOwnRulesComeFirst() {
         Sweep sweep = sweep("ownRule");
 
-        assertEquals(List.of(CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(WARM_UP, CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
         assertEquals(List.of(FIRST), sweep.names(Status.ABORTED));
     }
 
@@ -170,8 +211,7 @@ class FaultSweepTest {
     void verifyDoesNotFailForAFaultThatFiresLater() {
         Sweep sweep = sweep("requestAfterVerify");
 
-        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
-        assertEquals(List.of(SECOND), sweep.names(Status.ABORTED));
+        assertEquals(List.of(WARM_UP, CLEAN, FIRST, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
     }
 
     @Test
@@ -184,10 +224,10 @@ class FaultSweepTest {
     @Tag("slow")
     void aHangingRunFailsWithItsRuleAndTheSweepContinues() {
         // Class loading must not count against the timeout of the clean run.
-        assertEquals(3, sweep("needsSecondResponse").runs().size());
+        assertEquals(4, sweep("needsSecondResponse").runs().size());
         Sweep sweep = sweep("hangs");
 
-        assertEquals(List.of(CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(WARM_UP, CLEAN, SECOND), sweep.names(Status.SUCCESSFUL), sweep::toString);
         assertInstanceOf(TimeoutException.class, sweep.run(FIRST).cause());
         assertTrue(sweep.run(FIRST).message().contains("kafka.on("));
     }
@@ -197,12 +237,14 @@ class FaultSweepTest {
         Sweep sweep = sweep("capped");
 
         assertEquals(
-                List.of(CLEAN, "Produce #1: lost response", "Produce #1: outage (NOT_ENOUGH_REPLICAS)"),
+                List.of(WARM_UP, CLEAN, "Produce #1: lost response", "Produce #1: outage (NOT_ENOUGH_REPLICAS)"),
                 sweep.names(Status.SUCCESSFUL));
         assertEquals(List.of("9 faults left out"), sweep.names(Status.SKIPPED));
         String reason = sweep.run("9 faults left out").message();
-        assertTrue(reason.startsWith("Beyond maxRuns = 2: InitProducerId lost response (1), "), reason);
+        assertTrue(reason.startsWith("Beyond maxRuns = 2: Produce outage of responses (1), "), reason);
         assertTrue(reason.endsWith("Set maxRuns = 11 to run them."), reason);
+        assertTrue(sweep.output().contains("2 of 11 faults fired, covering 2 of 11 pairs"), sweep::output);
+        assertTrue(sweep.output().endsWith("  9 left out. " + reason + "\n"), sweep::output);
     }
 
     @Test
@@ -216,7 +258,7 @@ class FaultSweepTest {
     void aLeaderDoesNotMoveToAStoppedBroker() {
         Sweep sweep = sweep("stopsAFollower");
 
-        assertEquals(List.of(CLEAN, LEADER_MOVE), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(WARM_UP, CLEAN, LEADER_MOVE), sweep.names(Status.SUCCESSFUL), sweep::toString);
     }
 
     @Test
@@ -235,7 +277,7 @@ class FaultSweepTest {
                 Map.of(),
                 selectUniqueId("[engine:junit-jupiter]/[class:" + SweptMethods.class.getName()
                         + "]/[test-template:neverRunAsAWhole(dev.wirecord.net.MockBroker)]"
-                        + "/[test-template-invocation:#2]"));
+                        + "/[test-template-invocation:#3]"));
 
         String message = rerun.containerFailures().get(0);
         assertTrue(message.endsWith("Run the whole test method first"), message);
@@ -245,7 +287,7 @@ class FaultSweepTest {
     void runsAreSequentialUnderParallelExecution() {
         Sweep sweep = sweep("sequential", Sweep.parallel(4));
 
-        assertEquals(6, sweep.with(Status.SUCCESSFUL).size(), sweep::toString);
+        assertEquals(7, sweep.with(Status.SUCCESSFUL).size(), sweep::toString);
     }
 
     @Test
@@ -253,7 +295,8 @@ class FaultSweepTest {
         SweptMethods.bothFaultRuns = new CountDownLatch(2);
         Sweep sweep = sweep("concurrent", Sweep.parallel(4));
 
-        assertEquals(List.of(CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        assertEquals(List.of(WARM_UP, CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
         assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
+        assertTrue(sweep.output().endsWith("  1 passed\n  1 failed: " + SECOND + "\n"), sweep::output);
     }
 }

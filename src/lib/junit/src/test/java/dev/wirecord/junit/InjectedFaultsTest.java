@@ -50,7 +50,7 @@ class InjectedFaultsTest {
 
     @Retention(RetentionPolicy.RUNTIME)
     @Execution(ExecutionMode.CONCURRENT)
-    @FaultSweep(outageMillis = 200, maxRuns = 100)
+    @FaultSweep(outageMillis = 200, maxRuns = 100, quietMillis = 1)
     @interface Swept {}
 
     static class Applications {
@@ -179,9 +179,11 @@ class InjectedFaultsTest {
     @Test
     void eachFaultReachesTheClientAsItsNameSays() {
         Sweep runs = sweep.method("failsOnAnyFault");
-        assertEquals(List.of("clean run"), runs.names(Status.SUCCESSFUL), runs::toString);
+        assertEquals(List.of("warm-up run", "clean run"), runs.names(Status.SUCCESSFUL), runs::toString);
         for (FaultKind kind : FaultKind.values()) {
-            assertTrue(runs.names(Status.FAILED).toString().contains(kind.description()), runs::toString);
+            // Fatal errors are off by default.
+            assertEquals(
+                    !kind.isFatal(), runs.names(Status.FAILED).toString().contains(kind.description()), runs::toString);
         }
         for (Run run : runs.with(Status.FAILED)) {
             String name = run.name();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -27,12 +28,18 @@ class ManualTest {
                 .collect(Collectors.joining("\n"));
         assertEquals(
                 PAGE.blocks("text"),
-                List.of(runs, sweep.run("Produce #1: lost response").message()));
+                List.of(
+                        runs,
+                        sweep.run("Produce #1: lost response").message(),
+                        sweep.output().strip()));
     }
 
     @Test
     void everyJavaBlockIsInTheExample() {
-        String source = withoutWhitespace(JavaSource.ofTest(ManualExample.class).text());
+        String source = withoutWhitespace(JavaSource.ofTest(ManualExample.class).text()
+                + JavaSource.read(
+                                Repository.path("src/it/projects/springboot/src/test/java/org/example/OrderSweep.java"))
+                        .text());
         assertFalse(PAGE.blocks("java").isEmpty());
         for (String block : PAGE.blocks("java")) {
             // The example is in the package of these two.

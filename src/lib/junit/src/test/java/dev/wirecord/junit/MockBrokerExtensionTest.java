@@ -84,7 +84,7 @@ class MockBrokerExtensionTest {
             @RegisterExtension
             final MockBrokerExtension inner = new MockBrokerExtension(builder -> builder.brokers(2));
 
-            @FaultSweep
+            @QuickSweep
             void test(MockBroker kafka) {
                 assertEquals(2, kafka.address().split(",", -1).length);
                 kafka.topic("orders").add(4, "17", "in the fifth partition");
@@ -98,7 +98,7 @@ class MockBrokerExtensionTest {
         @RegisterExtension
         final MockBrokerExtension mock = new MockBrokerExtension(builder -> builder.brokers(1));
 
-        @FaultSweep
+        @QuickSweep
         void test(MockBroker kafka) {
             assertEquals(1, kafka.address().split(",", -1).length);
             Clients.listGroups(kafka);
@@ -110,7 +110,7 @@ class MockBrokerExtensionTest {
         for (Class<?> test : List.of(Configured.class, ConfiguredInInstanceField.class)) {
             Sweep sweep = Sweep.of(test);
             assertEquals(
-                    List.of("clean run", "ListGroups #1: lost response"),
+                    List.of("warm-up run", "clean run", "ListGroups #1: lost response"),
                     sweep.names(Status.SUCCESSFUL),
                     sweep::toString);
         }

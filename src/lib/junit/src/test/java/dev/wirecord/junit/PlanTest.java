@@ -31,11 +31,28 @@ class PlanTest {
         List<Fault> all = faults(PRODUCE, 10_000);
         all.addAll(faults(COMMIT, 1));
 
-        Plan plan = Plan.of(all, List.of(), 14);
+        Plan plan = Plan.of(all, List.of(), 13, 0);
 
-        assertEquals(14, plan.faults().size());
-        assertEquals(all.size() - 14, plan.leftOut());
+        assertEquals(13, plan.faults().size());
+        assertEquals(all.size() - 13, plan.leftOut());
         assertEquals(combinations(all), combinations(plan.faults()));
+    }
+
+    @Test
+    void noPairRepeatsWhileAnotherIsLeftOut() {
+        List<Fault> all = faults(PRODUCE, 30);
+        all.addAll(faults(COMMIT, 3));
+        all.addAll(faults(FaultTable.fetch(0, 0), 2));
+        all.addAll(faults(FaultTable.fetch(1, 0), 1));
+        all.addAll(faults(FaultTable.named(CreateTopicsRequest.class, "CreateTopics"), 1));
+        int pairs = combinations(all).size();
+
+        for (int cap = 1; cap <= all.size(); cap++) {
+            Plan plan = Plan.of(all, List.of(), cap, 0);
+            assertEquals(cap, plan.faults().size());
+            assertEquals(Math.min(cap, pairs), combinations(plan.faults()).size());
+            assertEquals(pairs, plan.pairs());
+        }
     }
 
     private static Set<String> combinations(List<Fault> faults) {
@@ -48,18 +65,24 @@ class PlanTest {
     void theCapSpreadsOverTheCallsOfAnApi() {
         List<Fault> all = faults(FaultTable.named(CreateTopicsRequest.class, "CreateTopics"), 101);
 
-        Plan plan = Plan.of(all, List.of(), 5);
+        Plan plan = Plan.of(all, List.of(), 5, 0);
 
         assertEquals(
                 List.of(1, 26, 51, 76, 101),
                 plan.faults().stream().map(Fault::call).toList());
+        assertEquals(
+                "Beyond maxRuns = 5: covered pairs at other requests (96). Set maxRuns = 101 to run them.",
+                plan.reason());
+        assertEquals(
+                List.of(1, 51),
+                Plan.of(all, List.of(), 2, 0).faults().stream().map(Fault::call).toList());
     }
 
     @Test
     void belowTheCapEveryFaultRunsOnce() {
         for (int calls = 1; calls < 20; calls++) {
             List<Fault> all = faults(PRODUCE, calls);
-            assertEquals(new Plan(all, 0, ""), Plan.of(all, List.of(), all.size()));
+            assertEquals(new Plan(all, 0, "", 8, 7), Plan.of(all, List.of(), all.size(), 7));
         }
     }
 
@@ -69,5 +92,6 @@ class PlanTest {
 
         assertEquals(
                 fetch.source(), FaultTable.named(fetch.type(), fetch.name()).source());
+        assertEquals(FaultTable.ANY_FETCH, FaultTable.named(fetch.type(), FaultTable.ANY_FETCH.name()));
     }
 }

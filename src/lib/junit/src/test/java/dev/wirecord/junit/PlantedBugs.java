@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,19 +31,15 @@ import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Six applications with a bug, and their corrected versions. Both versions have the same configs and assertions. */
+/** Six applications with a bug, and their corrected versions. All have default timeouts, and both versions have the same assertions. */
 final class PlantedBugs {
-
-    /** Long enough for a clean run on a busy machine, and well below the outage. */
-    private static final Map<String, Object> SHORT_TIMEOUT =
-            Map.of("delivery.timeout.ms", 2500, "request.timeout.ms", 2400);
 
     private static final List<String> ORDERS = List.of("17", "18");
     private static final Duration POLL = Duration.ofMillis(200);
 
     @Retention(RetentionPolicy.RUNTIME)
     @Execution(ExecutionMode.CONCURRENT)
-    @FaultSweep(outageMillis = 4000)
+    @FaultSweep(fatalErrors = true, outageMillis = 300, maxRuns = 60, quietMillis = 1)
     @interface Swept {}
 
     @Swept
@@ -63,7 +58,7 @@ final class PlantedBugs {
         // After a failure the application restarts from the committed offset.
         while (!hasCommittedAll(kafka, group)) {
             try (KafkaConsumer<String, String> consumer = consumer(kafka, group, Map.of());
-                    KafkaProducer<String, String> producer = producer(kafka, SHORT_TIMEOUT)) {
+                    KafkaProducer<String, String> producer = producer(kafka, Map.of())) {
                 consumer.subscribe(List.of("orders"));
                 ConsumerRecords<String, String> orders = nextBatch(consumer);
                 if (commitsFirst && !commit(consumer)) {
@@ -99,7 +94,7 @@ final class PlantedBugs {
 
     private static void acceptOrders(MockBroker kafka, boolean checksResult) throws InterruptedException {
         List<String> accepted = new ArrayList<>();
-        try (KafkaProducer<String, String> producer = producer(kafka, SHORT_TIMEOUT)) {
+        try (KafkaProducer<String, String> producer = producer(kafka, Map.of())) {
             for (String order : ORDERS) {
                 if (!checksResult) {
                     Future<RecordMetadata> unused = producer.send(new ProducerRecord<>("orders", order));
@@ -122,10 +117,10 @@ final class PlantedBugs {
         sendOrders(kafka, true);
     }
 
-    private static void sendOrders(MockBroker kafka, boolean isIdempotent) throws InterruptedException {
+    private static void sendOrders(MockBroker kafka, boolean isIdempotent) throws Exception {
         try (KafkaProducer<String, String> producer = producer(kafka, Map.of("enable.idempotence", isIdempotent))) {
             for (String order : ORDERS) {
-                assertTrue(send(producer, "orders", order));
+                producer.send(new ProducerRecord<>("orders", order)).get();
             }
         }
         assertEquals(ORDERS, values(kafka, "orders"));
@@ -133,7 +128,7 @@ final class PlantedBugs {
 
     @Swept
     void applicationLevelRetry(MockBroker kafka) throws Exception {
-        try (KafkaProducer<String, String> producer = producer(kafka, SHORT_TIMEOUT)) {
+        try (KafkaProducer<String, String> producer = producer(kafka, Map.of())) {
             boolean isSent = false;
             while (!isSent) {
                 isSent = send(producer, "orders", "17");
@@ -144,9 +139,7 @@ final class PlantedBugs {
 
     @Swept
     void applicationLevelRetryCorrected(MockBroker kafka) throws Exception {
-        Map<String, Object> config = new HashMap<>(SHORT_TIMEOUT);
-        config.put("transactional.id", "shop");
-        try (KafkaProducer<String, String> producer = producer(kafka, config)) {
+        try (KafkaProducer<String, String> producer = producer(kafka, Map.of("transactional.id", "shop"))) {
             producer.initTransactions();
             producer.beginTransaction();
             while (!send(producer, "orders", "17")) {
@@ -178,7 +171,7 @@ final class PlantedBugs {
     private static void storeOrders(MockBroker kafka, boolean hasOutbox) throws InterruptedException {
         Set<String> database = new HashSet<>();
         Deque<String> outbox = new ArrayDeque<>();
-        try (KafkaProducer<String, String> producer = producer(kafka, SHORT_TIMEOUT)) {
+        try (KafkaProducer<String, String> producer = producer(kafka, Map.of())) {
             for (String order : ORDERS) {
                 database.add(order);
                 if (hasOutbox) {

@@ -12,8 +12,6 @@ import dev.wirecord.junit.Sweep.Status;
 import dev.wirecord.net.MockBroker;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,19 +25,12 @@ import org.opentest4j.AssertionFailedError;
 @Tag("slow")
 class PlantedBugsTest {
 
-    private static final String OUTAGE = "Produce #1: outage (NOT_ENOUGH_REPLICAS)";
+    private static final String FATAL = "Produce #1: fatal error (TOPIC_AUTHORIZATION_FAILED)";
 
     private static Sweep sweep;
 
     @BeforeAll
-    static void sweepAllApplications() throws InterruptedException {
-        // Class loading must not count against the delivery timeout of a clean run.
-        try (MockBroker kafka = MockBroker.builder()
-                        .filter((request, context, next) -> next.send(request))
-                        .start();
-                KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
-            assertTrue(Clients.send(producer, "orders", "17"));
-        }
+    static void sweepAllApplications() {
         sweep = Sweep.of(Sweep.parallel(24), selectClass(PlantedBugs.class));
     }
 
@@ -47,11 +38,11 @@ class PlantedBugsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "commitBeforeProcessing | outage (NOT_ENOUGH_REPLICAS)",
-                "ignoredSendFuture      | outage (NOT_ENOUGH_REPLICAS)",
+                "commitBeforeProcessing | fatal error (TOPIC_AUTHORIZATION_FAILED)",
+                "ignoredSendFuture      | fatal error (TOPIC_AUTHORIZATION_FAILED)",
                 "nonIdempotentProducer  | lost response",
-                "applicationLevelRetry  | outage of responses",
-                "dualWrite              | outage (NOT_ENOUGH_REPLICAS)",
+                "applicationLevelRetry  | fatal error after handling",
+                "dualWrite              | fatal error (TOPIC_AUTHORIZATION_FAILED)",
                 "nonIdempotentHandler   | fenced member"
             })
     void findsTheBugAndAcceptsTheCorrection(String application, String fault) {
@@ -76,11 +67,14 @@ class PlantedBugsTest {
     void printedRulesReproduceTheBugs(@TempDir Path directory) throws Exception {
         PlantedBugs bugs = new PlantedBugs();
         List<Finding> findings = List.of(
-                finding("commitBeforeProcessing", OUTAGE, bugs::commitBeforeProcessing),
-                finding("ignoredSendFuture", OUTAGE, bugs::ignoredSendFuture),
+                finding("commitBeforeProcessing", FATAL, bugs::commitBeforeProcessing),
+                finding("ignoredSendFuture", FATAL, bugs::ignoredSendFuture),
                 finding("nonIdempotentProducer", "Produce #2: lost response", bugs::nonIdempotentProducer),
-                finding("applicationLevelRetry", "Produce #1: outage of responses", bugs::applicationLevelRetry),
-                finding("dualWrite", OUTAGE, bugs::dualWrite),
+                finding(
+                        "applicationLevelRetry",
+                        "Produce #1: fatal error after handling (UNKNOWN_SERVER_ERROR)",
+                        bugs::applicationLevelRetry),
+                finding("dualWrite", FATAL, bugs::dualWrite),
                 finding("nonIdempotentHandler", "OffsetCommit #1: fenced member", bugs::nonIdempotentHandler));
 
         assertEquals(

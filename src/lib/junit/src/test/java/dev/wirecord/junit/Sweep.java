@@ -2,6 +2,9 @@ package dev.wirecord.junit;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,12 +14,13 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Execution;
 import org.junit.platform.testkit.engine.TerminationInfo;
 
 /** The results of test classes that ran in a JUnit engine of their own. */
-record Sweep(List<Run> runs, List<String> containerFailures) {
+record Sweep(List<Run> runs, List<String> containerFailures, String output) {
 
     enum Status {
         SUCCESSFUL,
@@ -53,10 +57,18 @@ record Sweep(List<Run> runs, List<String> containerFailures) {
     }
 
     static Sweep of(Map<String, String> config, DiscoverySelector... selectors) {
-        var results = EngineTestKit.engine("junit-jupiter")
-                .configurationParameters(config)
-                .selectors(selectors)
-                .execute();
+        PrintStream original = System.out;
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+        EngineExecutionResults results;
+        try {
+            results = EngineTestKit.engine("junit-jupiter")
+                    .configurationParameters(config)
+                    .selectors(selectors)
+                    .execute();
+        } finally {
+            System.setOut(original);
+        }
         return new Sweep(
                 results.testEvents().executions().stream().map(Sweep::run).toList(),
                 results.containerEvents().failed().stream()
@@ -64,7 +76,8 @@ record Sweep(List<Run> runs, List<String> containerFailures) {
                                 .getThrowable()
                                 .map(Throwable::getMessage)
                                 .orElse(""))
-                        .toList());
+                        .toList(),
+                output.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"));
     }
 
     /** Returns the config that makes all classes and methods concurrent by default. */
@@ -96,7 +109,7 @@ record Sweep(List<Run> runs, List<String> containerFailures) {
     }
 
     Sweep method(String name) {
-        return new Sweep(runs.stream().filter(run -> run.method().equals(name)).toList(), containerFailures);
+        return new Sweep(runs.stream().filter(run -> run.method().equals(name)).toList(), containerFailures, output);
     }
 
     List<Run> with(Status status) {

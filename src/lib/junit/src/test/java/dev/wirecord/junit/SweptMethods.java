@@ -27,22 +27,26 @@ final class SweptMethods {
     static final AtomicInteger ACTIVE = new AtomicInteger();
     static volatile CountDownLatch bothFaultRuns = new CountDownLatch(0);
 
-    @FaultSweep
+    static boolean isClean(TestInfo run) {
+        return Set.of(FaultSweepTest.WARM_UP, FaultSweepTest.CLEAN).contains(run.getDisplayName());
+    }
+
+    @QuickSweep
     void needsSecondResponse(MockBroker kafka) {
         listGroups(kafka, "Stable");
         assertTrue(listGroups(kafka, "Empty"), "no response");
     }
 
-    @FaultSweep
+    @QuickSweep
     void neverRunAsAWhole(MockBroker kafka) {}
 
-    @FaultSweep
+    @QuickSweep
     void alwaysFails(MockBroker kafka) {
         listGroups(kafka);
         fail("broken");
     }
 
-    @FaultSweep
+    @QuickSweep
     void sendsNothing(MockBroker kafka) {}
 
     @FaultSweep(maxRuns = 0)
@@ -51,21 +55,53 @@ final class SweptMethods {
     @FaultSweep(outageMillis = -1)
     void negativeOutage(MockBroker kafka) {}
 
-    @FaultSweep
-    void sendsLessLater(MockBroker kafka, TestInfo run) {
+    @FaultSweep(quietMillis = 0)
+    void noQuietPeriod(MockBroker kafka) {}
+
+    @QuickSweep
+    void sendsMoreWhenCold(MockBroker kafka, TestInfo run) {
         listGroups(kafka, "Stable");
-        if (run.getDisplayName().equals(FaultSweepTest.CLEAN)) {
+        if (run.getDisplayName().equals(FaultSweepTest.WARM_UP)) {
             listGroups(kafka, "Empty");
         }
     }
 
-    @FaultSweep
+    @QuickSweep
+    void failsWhenWarm(MockBroker kafka, TestInfo run) {
+        listGroups(kafka);
+        assertEquals(FaultSweepTest.WARM_UP, run.getDisplayName());
+    }
+
+    @QuickSweep
+    void sendsNothingLater(MockBroker kafka, TestInfo run) {
+        if (isClean(run)) {
+            listGroups(kafka);
+        }
+    }
+
+    @QuickSweep
+    void removesAllRules(MockBroker kafka) {
+        kafka.clear();
+        kafka.reset();
+        kafka.rules().reset();
+        needsSecondResponse(kafka);
+    }
+
+    @QuickSweep
+    void sendsLessLater(MockBroker kafka, TestInfo run) {
+        listGroups(kafka, "Stable");
+        if (isClean(run)) {
+            listGroups(kafka, "Empty");
+        }
+    }
+
+    @QuickSweep
     void flaky(MockBroker kafka, TestInfo run) {
-        assertEquals(FaultSweepTest.CLEAN, run.getDisplayName());
+        assertTrue(isClean(run));
         listGroups(kafka);
     }
 
-    @FaultSweep
+    @QuickSweep
     void ownRule(MockBroker kafka) {
         kafka.on(ListGroupsRequest.class).onCall(1).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
         listGroups(kafka, "Stable");
@@ -73,7 +109,7 @@ final class SweptMethods {
         kafka.verify();
     }
 
-    @FaultSweep
+    @QuickSweep
     void requestAfterVerify(MockBroker kafka) {
         try {
             listGroups(kafka, "Stable");
@@ -83,7 +119,7 @@ final class SweptMethods {
         }
     }
 
-    @FaultSweep
+    @QuickSweep
     void ownRuleNotReached(MockBroker kafka) {
         kafka.on(ListGroupsRequest.class).onCall(2).fail(KafkaError.COORDINATOR_LOAD_IN_PROGRESS);
         if (listGroups(kafka)) {
@@ -92,7 +128,7 @@ final class SweptMethods {
         kafka.verify();
     }
 
-    @FaultSweep
+    @QuickSweep
     void ownRuleLikeTheFaultNotReached(MockBroker kafka) {
         kafka.on(ListGroupsRequest.class)
                 .where(request -> request.statesFilter().contains("Empty"))
@@ -104,7 +140,7 @@ final class SweptMethods {
         kafka.verify();
     }
 
-    @FaultSweep
+    @QuickSweep
     @Timeout(3)
     void hangs(MockBroker kafka) throws InterruptedException {
         if (!listGroups(kafka, "Stable")) {
@@ -113,7 +149,7 @@ final class SweptMethods {
         listGroups(kafka, "Empty");
     }
 
-    @FaultSweep(maxRuns = 2, outageMillis = 50)
+    @FaultSweep(maxRuns = 2, outageMillis = 50, quietMillis = 1)
     void capped(MockBroker kafka) throws InterruptedException {
         kafka.topic("orders").create(1);
         try (KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
@@ -121,9 +157,9 @@ final class SweptMethods {
         }
     }
 
-    @FaultSweep(outageMillis = 1)
+    @FaultSweep(outageMillis = 1, quietMillis = 1)
     void stopsAFollower(MockBroker kafka, TestInfo run) throws InterruptedException {
-        assumeTrue(Set.of(FaultSweepTest.CLEAN, FaultSweepTest.LEADER_MOVE).contains(run.getDisplayName()));
+        assumeTrue(isClean(run) || run.getDisplayName().equals(FaultSweepTest.LEADER_MOVE));
         kafka.topic("orders").create(1).moveLeader(0, 1);
         try (KafkaProducer<String, String> producer =
                 Clients.producer(kafka, Map.of("request.timeout.ms", 9000, "delivery.timeout.ms", 10_000))) {
@@ -131,12 +167,10 @@ final class SweptMethods {
             kafka.stopBroker(2);
             assertTrue(Clients.send(producer, "orders", "18"));
         }
-        assertEquals(
-                run.getDisplayName().equals(FaultSweepTest.CLEAN) ? 1 : 3,
-                kafka.topic("orders").leader(0));
+        assertEquals(isClean(run) ? 1 : 3, kafka.topic("orders").leader(0));
     }
 
-    @FaultSweep
+    @QuickSweep
     void sequential(MockBroker kafka) {
         assertEquals(1, ACTIVE.incrementAndGet());
         for (String state : List.of("Stable", "Empty", "Dead", "Assigning", "Reconciling")) {
@@ -145,10 +179,10 @@ final class SweptMethods {
         assertEquals(0, ACTIVE.decrementAndGet());
     }
 
-    @FaultSweep
+    @QuickSweep
     @Execution(ExecutionMode.CONCURRENT)
     void concurrent(MockBroker kafka, TestInfo run) throws InterruptedException {
-        if (!run.getDisplayName().equals(FaultSweepTest.CLEAN)) {
+        if (!isClean(run)) {
             bothFaultRuns.countDown();
             assertTrue(bothFaultRuns.await(30, TimeUnit.SECONDS));
         }

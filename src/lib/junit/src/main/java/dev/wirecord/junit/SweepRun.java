@@ -1,0 +1,104 @@
+package dev.wirecord.junit;
+
+import dev.wirecord.net.MockBroker;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestWatcher;
+
+/** An invocation of a sweep. It attaches to the test's mock, whether that is injected or shared, until the test has ended. */
+abstract class SweepRun
+        implements TestTemplateInvocationContext,
+                BeforeEachCallback,
+                InvocationInterceptor,
+                AfterEachCallback,
+                TestWatcher {
+
+    private final Duration quiet;
+    private final boolean becomesQuiet;
+    private volatile boolean usesInjectedMock;
+    private volatile @Nullable SweptMock mock;
+
+    SweepRun(Duration quiet, boolean becomesQuiet) {
+        this.quiet = quiet;
+        this.becomesQuiet = becomesQuiet;
+    }
+
+    /** Prepares the mock, before the test can use it. */
+    abstract void onAttach(SweptMock swept);
+
+    /** Checks the run after its {@code @AfterEach} methods. */
+    abstract void onEnd(ExtensionContext context);
+
+    final Optional<SweptMock> mock() {
+        return Optional.ofNullable(mock);
+    }
+
+    @Override
+    public final List<Extension> getAdditionalExtensions() {
+        return List.of(this);
+    }
+
+    @Override
+    public final void beforeEach(ExtensionContext context) {
+        usesInjectedMock = SharedMocks.usesInjectedMock(context);
+        if (usesInjectedMock) {
+            InjectedMock.of(context).onStart(kafka -> attach(kafka, false));
+        }
+    }
+
+    @Override
+    public final void interceptBeforeEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        attachToSharedMock(method, context);
+        invocation.proceed();
+    }
+
+    @Override
+    public final void interceptTestTemplateMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        attachToSharedMock(method, context);
+        invocation.proceed();
+    }
+
+    /** Looks before each method, because a {@code @BeforeEach} method can set the field. */
+    private void attachToSharedMock(ReflectiveInvocationContext<Method> method, ExtensionContext context) {
+        if (!usesInjectedMock) {
+            SharedMocks.inArguments(method.getArguments())
+                    .or(() -> SharedMocks.inFields(context))
+                    .filter(kafka ->
+                            mock().map(SweptMock::kafka).filter(kafka::equals).isEmpty())
+                    .ifPresent(kafka -> attach(kafka, true));
+        }
+    }
+
+    private void attach(MockBroker kafka, boolean isShared) {
+        mock().ifPresent(replaced -> replaced.probe().detach());
+        SweptMock swept = new SweptMock(kafka, isShared, quiet, becomesQuiet);
+        swept.probe().attach(swept);
+        mock = swept;
+        onAttach(swept);
+    }
+
+    @Override
+    public final void afterEach(ExtensionContext context) {
+        try {
+            onEnd(context);
+        } finally {
+            mock().ifPresent(SweptMock::release);
+            // JUnit can keep an invocation until the sweep ends, and a mock holds its records.
+            mock = null;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.wirecord.junit;
+
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.internal.probe.MockObserver;
+import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.MockProbes;
+import dev.wirecord.net.internal.probe.ObservedResponse;
+import dev.wirecord.net.rule.RequestContext;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A mock for the duration of one run. It makes the test wait for the clients whenever it reads the mock. Thread-safe. */
+final class SweptMock implements MockObserver {
+
+    private final MockBroker kafka;
+    private final boolean isShared;
+    private final MockProbe probe;
+    private final ClientActivity activity;
+
+    private volatile @Nullable RequestRecorder recorder;
+    private volatile boolean hasRequests;
+    private volatile boolean hasReadLateRecords;
+
+    /** Bounds the waits other than for a reaction, because a test may read the mock in a loop while it drives a client. */
+    private Duration remainingWait;
+
+    /**
+     * Creates the view of a mock.
+     *
+     * @param isShared whether the mock and its clients outlive the run
+     * @param becomesQuiet false if the clients are known to work without pause
+     */
+    SweptMock(MockBroker kafka, boolean isShared, Duration quiet, boolean becomesQuiet) {
+        this.kafka = kafka;
+        this.isShared = isShared;
+        this.probe = MockProbes.of(kafka);
+        this.activity = new ClientActivity(probe, quiet);
+
+        this.remainingWait = becomesQuiet ? activity.maxWait() : Duration.ZERO;
+    }
+
+    MockBroker kafka() {
+        return kafka;
+    }
+
+    boolean isShared() {
+        return isShared;
+    }
+
+    MockProbe probe() {
+        return probe;
+    }
+
+    ClientActivity activity() {
+        return activity;
+    }
+
+    boolean hasRequests() {
+        return hasRequests;
+    }
+
+    /** Returns whether the test has seen records that it would have missed without waiting. */
+    boolean hasReadLateRecords() {
+        return hasReadLateRecords;
+    }
+
+    /** Passes all requests to a recorder. */
+    void recordWith(RequestRecorder newRecorder) {
+        recorder = newRecorder;
+    }
+
+    @Override
+    public Consumer<ObservedResponse> onRequest(Object request, RequestContext context) {
+        hasRequests = true;
+        Consumer<ObservedResponse> listener = activity.onRequest(request, context.clientId());
+        RequestRecorder current = recorder;
+        return current == null
+                ? listener
+                : current.onRequest(request, context.remoteAddress()).andThen(listener);
+    }
+
+    @Override
+    public void beforeRead() {
+        long start = System.nanoTime();
+        await(spend(0));
+        spend(System.nanoTime() - start);
+    }
+
+    private synchronized Duration spend(long nanos) {
+        remainingWait = remainingWait.minusNanos(nanos);
+        return remainingWait;
+    }
+
+    @Override
+    public void beforeVerify() {
+        await(activity.maxWait());
+    }
+
+    private void await(Duration limit) {
+        long before = activity.records();
+        activity.awaitQuiet(limit);
+        if (activity.records() > before) {
+            hasReadLateRecords = true;
+        }
+    }
+
+    /** Ends the run. A shared mock is cleared once its clients have finished, so that nothing reaches the next run. */
+    void release() {
+        probe.faults().reset();
+        try {
+            if (isShared) {
+                activity.awaitQuiet(activity.maxWait());
+            }
+        } finally {
+            probe.detach();
+            if (isShared) {
+                kafka.clear();
+            }
+        }
+    }
+}
