@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-serde</artifactId>
     </dependency>
     <dependency>
@@ -58,8 +62,8 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <configuration>
           <cloneProjectsTo>${it.directory}/target/it-net</cloneProjectsTo>
-          <!-- The build ends with this module, and one project at a time leaves a core idle. -->
-          <parallelThreads>2</parallelThreads>
+          <!-- The build ends with this module, and fewer leave a core idle: the fault sweeps of springboot mostly wait. -->
+          <parallelThreads>3</parallelThreads>
           <pomExcludes combine.self="override"/>
           <pomIncludes>
             <pomInclude>fork/pom.xml</pomInclude>

@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>springboot</artifactId>
   <version>1.0</version>
-  <description>A Spring Boot listener whose tests share one context and one mock broker.</description>
+  <description>A Spring Boot listener whose tests share one context and one mock broker, and its fault sweep.</description>
 
   <dependencies>
     <dependency>
@@ -28,8 +28,13 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
-      <artifactId>wirecord-net</artifactId>
+      <artifactId>wirecord-junit</artifactId>
       <version>@project.version@</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

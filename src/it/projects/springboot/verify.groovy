@@ -1,6 +1,8 @@
-// The tests ran on one context, and mock.md shows their code.
+// The tests ran, and mock.md shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
-assert new File(basedir, 'build.log').text.count('Started OrderListenerTest') == 1
+assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="4"')
+// One context for all tests and runs of the application, and one for each planted bug.
+assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 3
 
 def compact = { it.readLines()*.trim().findAll().join('\n') }
 def sources = ['MockKafkaConfiguration', 'OrderListenerTest']

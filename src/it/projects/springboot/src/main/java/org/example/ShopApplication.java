@@ -1,6 +1,8 @@
 package org.example;
 
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownServerException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -30,6 +32,9 @@ public class ShopApplication {
 
     @Bean
     DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> template) {
-        return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template), new FixedBackOff(0, 1));
+        var handler = new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template), new FixedBackOff(0, 1));
+        // The invoice may have been written, so a retry could duplicate it.
+        handler.addNotRetryableExceptions(UnknownServerException.class, TimeoutException.class);
+        return handler;
     }
 }
