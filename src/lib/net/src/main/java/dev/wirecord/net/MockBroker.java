@@ -108,7 +108,7 @@ public final class MockBroker implements ScriptedBroker {
                         internalTopics,
                         Optional.of(placement).filter(any -> options.createsOnDemand()),
                         options.delaysAutoCreation()),
-                new TopicPages(cluster, topics),
+                new TopicPages(topics),
                 new TopicAdmin(topics, placement),
                 new Configs(List.of(
                         new TopicConfigs(topics),
@@ -122,7 +122,7 @@ public final class MockBroker implements ScriptedBroker {
                         new Loggers(cluster),
                         ClientMetrics.configs(),
                         groups.configs())),
-                new Elections(cluster, topics),
+                new Elections(topics),
                 new Reassignments(topics, placement),
                 new Quorum(cluster),
                 new Quotas(),
@@ -233,7 +233,7 @@ public final class MockBroker implements ScriptedBroker {
 
     /**
      * Stops a broker. Its connections close, and other brokers take over its partition leaderships and coordinator
-     * roles.
+     * roles. In strict mode this is a controlled shutdown: its replicas keep their records, and miss later ones.
      */
     public void stopBroker(int broker) {
         List<Transport> connections = lock.call(() -> {
@@ -245,7 +245,7 @@ public final class MockBroker implements ScriptedBroker {
         connections.forEach(connection -> connection.close());
     }
 
-    /** Restarts a broker at its previous address. */
+    /** Restarts a broker at its previous address. Its replicas catch up with their leaders at once. */
     public void startBroker(int broker) {
         lock.run(() -> {
             requireBroker(broker);
@@ -253,6 +253,16 @@ public final class MockBroker implements ScriptedBroker {
                 run(broker);
             }
         });
+    }
+
+    private void startStoppedBrokers() {
+        List<Integer> stopped = cluster.brokers().stream()
+                .filter(broker -> cluster.running(broker).isEmpty())
+                .toList();
+        // All return before any election, which could otherwise choose a replica that lacks records.
+        stopped.forEach(broker -> cluster.start(ports.node(broker)));
+        stopped.forEach(this::run);
+        topics.electUncleanly();
     }
 
     /** Makes a broker the coordinator of a group, for as long as that broker is running. */
@@ -296,7 +306,7 @@ public final class MockBroker implements ScriptedBroker {
     public void clear() {
         rules.reset();
         lock.run(() -> {
-            cluster.brokers().forEach(this::startBroker);
+            startStoppedBrokers();
             topics.deleteRecords();
             groups.skipToLogEnd();
             clock.reset();
@@ -315,7 +325,7 @@ public final class MockBroker implements ScriptedBroker {
         lock.run(() -> {
             behaviours.forEach(ApiHandler::reset);
             clock.reset();
-            cluster.brokers().forEach(this::startBroker);
+            startStoppedBrokers();
         });
         exchanges().clear();
     }

@@ -244,15 +244,16 @@ public final class MockTopic {
         return records();
     }
 
-    /** Returns the broker id of a partition's leader, or -1 if none of its replicas is running. */
+    /** Returns the broker id of a partition's leader, or -1 if no running replica may lead. */
     public int leader(int partition) {
         return lock.call(() -> partition(require(), partition).leader().broker());
     }
 
     /**
-     * Makes another broker the leader of a partition. Requests to the previous leader get NOT_LEADER_OR_FOLLOWER.
+     * Makes another broker the leader of a partition. Requests to the previous leader get NOT_LEADER_OR_FOLLOWER, except
+     * for those that a follower serves.
      *
-     * @throws IllegalArgumentException if the partition does not exist, or the broker is not one of its replicas
+     * @throws IllegalArgumentException if the partition does not exist, or the broker is not one of its replicas or, in strict mode, is not in sync
      */
     public void moveLeader(int partition, int broker) {
         lock.run(() -> partition(require(), partition).moveTo(broker));

@@ -66,6 +66,11 @@ public final class Cluster {
         return List.copyOf(nodes.keySet());
     }
 
+    /** Returns all brokers, running or not, ordered by id. */
+    public List<Node> nodes() {
+        return List.copyOf(nodes.values());
+    }
+
     /** Returns the running brokers, ordered by id. */
     public List<Node> running() {
         return List.copyOf(running.values());

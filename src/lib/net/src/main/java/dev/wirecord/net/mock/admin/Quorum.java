@@ -17,7 +17,7 @@ import dev.wirecord.net.mock.Node;
 import dev.wirecord.net.mock.topic.Topic;
 import java.util.List;
 
-/** Handles DescribeQuorum (KIP-595). Every running broker is also a controller, and the first is the active one. */
+/** Handles DescribeQuorum (KIP-595). Every broker is also a controller, and the first running one is the active one. */
 public final class Quorum implements ApiHandler {
 
     private static final int FIRST_WITH_NODES = 2;
@@ -45,9 +45,10 @@ public final class Quorum implements ApiHandler {
         if (!isMetadataLog) {
             return unknownPartitions(request);
         }
-        List<Node> nodes = cluster.running();
+        List<Node> nodes = cluster.nodes();
         var partition = new DescribeQuorumResponse_PartitionDataBuilder()
-                .leaderId(nodes.stream().findFirst().orElse(Node.NONE).id())
+                .leaderId(
+                        cluster.running().stream().findFirst().orElse(Node.NONE).id())
                 .leaderEpoch(1)
                 .currentVoters(nodes.stream()
                         .map(node -> new DescribeQuorumResponse_ReplicaStateBuilder()

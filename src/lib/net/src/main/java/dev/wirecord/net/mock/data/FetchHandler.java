@@ -17,6 +17,7 @@ import dev.wirecord.net.mock.Duplicates;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.topic.Topics;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class FetchHandler implements ApiHandler {
             MockRequestContext context,
             List<FetchTarget> targets,
             Optional<FetchSession> session) {
-        PartitionReader reader = new PartitionReader(topics, context, request.isolationLevel() == 1);
+        PartitionReader reader = new PartitionReader(cluster, topics, context, request.isolationLevel() == 1);
         int maxBytes = Math.min(request.maxBytes(), MAX_BYTES);
         return new PendingFetch(reader, targets, Math.min(request.minBytes(), maxBytes))
                 .await(clock, request.maxWaitMs())
@@ -123,13 +124,11 @@ public final class FetchHandler implements ApiHandler {
 
     private FetchResponse toResponse(Map<FetchTarget, PartitionData> responses, Optional<FetchSession> session) {
         Map<Topic, List<PartitionData>> news = new LinkedHashMap<>();
-        boolean hasMoved = false;
         for (Map.Entry<FetchTarget, PartitionData> result : responses.entrySet()) {
             FetchTarget target = result.getKey();
             if (session.isEmpty() || session.get().hasChanged(target.key(), result.getValue())) {
                 news.computeIfAbsent(new Topic(target.topic(), target.topicId()), any -> new ArrayList<>())
                         .add(result.getValue());
-                hasMoved |= result.getValue().currentLeader().leaderId() >= 0;
             }
         }
         return new FetchResponseBuilder()
@@ -137,7 +136,7 @@ public final class FetchHandler implements ApiHandler {
                 .responses(news.entrySet().stream()
                         .map(topic -> topic(topic.getKey(), topic.getValue()))
                         .toList())
-                .nodeEndpoints(hasMoved ? endpoints() : List.of())
+                .nodeEndpoints(endpoints(news.values()))
                 .build();
     }
 
@@ -149,8 +148,12 @@ public final class FetchHandler implements ApiHandler {
                 .build();
     }
 
-    private List<NodeEndpoint> endpoints() {
-        return cluster.running().stream()
+    private List<NodeEndpoint> endpoints(Collection<List<PartitionData>> responses) {
+        return responses.stream()
+                .flatMap(List::stream)
+                .map(partition -> partition.currentLeader().leaderId())
+                .distinct()
+                .flatMap(leader -> cluster.running(leader).stream())
                 .map(node -> new FetchResponse_NodeEndpointBuilder()
                         .nodeId(node.id())
                         .host(node.host())

@@ -43,6 +43,13 @@ import java.util.Set;
 public final class OffsetLookup implements ApiHandler {
 
     private static final int FIRST_WITH_EPOCHS = 4;
+    private static final int FIRST_WITH_OFFSET_NOT_AVAILABLE = 5;
+
+    /** The replica id of clients. With any other, ListOffsets also covers the records after the high watermark. */
+    private static final int CONSUMER = -1;
+
+    /** The replica id with which followers respond to ListOffsets too. */
+    private static final int DEBUGGING_REPLICA = -2;
 
     private static final int LATEST = -1;
     private static final int EARLIEST = -2;
@@ -87,46 +94,70 @@ public final class OffsetLookup implements ApiHandler {
                                 .stream()
                                 .map(topic -> new ListOffsetsResponse_ListOffsetsTopicResponseBuilder()
                                         .name(topic.getKey())
-                                        .partitions(list(
-                                                topic.getKey(),
-                                                topic.getValue(),
-                                                context,
-                                                request.isolationLevel() == 1))
+                                        .partitions(list(topic.getKey(), topic.getValue(), request, context))
                                         .build())
                                 .toList())
                 .build();
     }
 
     private List<ListOffsetsPartitionResponse> list(
-            String topic, List<ListOffsetsPartition> partitions, MockRequestContext context, boolean isCommitted) {
+            String topic,
+            List<ListOffsetsPartition> partitions,
+            ListOffsetsRequest request,
+            MockRequestContext context) {
         Set<Integer> duplicates = Duplicates.keys(partitions, ListOffsetsPartition::partitionIndex);
         return Duplicates.keepLast(partitions, ListOffsetsPartition::partitionIndex).stream()
-                .map(requested ->
-                        list(topic, requested, duplicates.contains(requested.partitionIndex()), context, isCommitted))
+                .map(requested -> duplicates.contains(requested.partitionIndex())
+                        ? failure(requested, KafkaError.INVALID_REQUEST)
+                        : list(topic, requested, request, context))
                 .toList();
     }
 
     private ListOffsetsPartitionResponse list(
-            String topic,
-            ListOffsetsPartition requested,
-            boolean isDuplicate,
-            MockRequestContext context,
-            boolean isCommitted) {
+            String topic, ListOffsetsPartition requested, ListOffsetsRequest request, MockRequestContext context) {
+        if (isTooNew(requested.timestamp(), context.version())) {
+            return failure(requested, KafkaError.UNSUPPORTED_VERSION);
+        }
         Optional<Partition> partition = find(topic, requested.partitionIndex());
-        KafkaError error = isDuplicate
-                ? KafkaError.INVALID_REQUEST
-                : isTooNew(requested.timestamp(), context.version())
-                        ? KafkaError.UNSUPPORTED_VERSION
-                        : check(partition, context, requested.currentLeaderEpoch());
-        FoundOffset found = error == KafkaError.NONE
-                ? find(partition.orElseThrow().log(), requested.timestamp(), isCommitted)
-                : FoundOffset.NONE;
+        KafkaError error = partition
+                .filter(any -> request.replicaId() == DEBUGGING_REPLICA)
+                .map(found -> found.checkReplica(context.broker(), requested.currentLeaderEpoch()))
+                .orElseGet(() -> check(partition, context, requested.currentLeaderEpoch()));
+        return error == KafkaError.NONE
+                ? list(partition.orElseThrow(), requested, request, context)
+                : failure(requested, error);
+    }
+
+    private static ListOffsetsPartitionResponse list(
+            Partition partition,
+            ListOffsetsPartition requested,
+            ListOffsetsRequest request,
+            MockRequestContext context) {
+        PartitionLog log = partition.log(context.broker());
+        boolean isConsumer = request.replicaId() == CONSUMER;
+        long end = isConsumer ? log.visibleEnd(request.isolationLevel() == 1) : log.endOffset();
+        FoundOffset found = requested.timestamp() == LATEST
+                ? new FoundOffset(end, -1, partition.leader().epoch())
+                : find(log, requested.timestamp(), end);
+        if (isConsumer && log.isHighWatermarkStale() && (requested.timestamp() == LATEST || found.offset() < 0)) {
+            return failure(
+                    requested,
+                    context.version() < FIRST_WITH_OFFSET_NOT_AVAILABLE
+                            ? KafkaError.LEADER_NOT_AVAILABLE
+                            : KafkaError.OFFSET_NOT_AVAILABLE);
+        }
         return new ListOffsetsResponse_ListOffsetsPartitionResponseBuilder()
                 .partitionIndex(requested.partitionIndex())
-                .errorCode(error.code())
                 .offset(found.offset())
                 .timestamp(found.timestamp())
                 .leaderEpoch(context.version() < FIRST_WITH_EPOCHS ? -1 : found.leaderEpoch())
+                .build();
+    }
+
+    private static ListOffsetsPartitionResponse failure(ListOffsetsPartition requested, KafkaError error) {
+        return new ListOffsetsResponse_ListOffsetsPartitionResponseBuilder()
+                .partitionIndex(requested.partitionIndex())
+                .errorCode(error.code())
                 .build();
     }
 
@@ -134,10 +165,7 @@ public final class OffsetLookup implements ApiHandler {
         return timestamp < EARLIEST && FIRST_VERSIONS.getOrDefault(timestamp, Integer.MAX_VALUE) > version;
     }
 
-    private static FoundOffset find(PartitionLog log, long timestamp, boolean isCommitted) {
-        if (timestamp == LATEST) {
-            return log.latest(isCommitted);
-        }
+    private static FoundOffset find(PartitionLog log, long timestamp, long end) {
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
             return log.earliest();
         }
@@ -146,7 +174,7 @@ public final class OffsetLookup implements ApiHandler {
             return FoundOffset.NONE;
         }
         FoundOffset found = timestamp == MAX_TIMESTAMP ? log.newest() : log.atTime(timestamp);
-        return isCommitted && found.offset() >= log.stableEnd() ? FoundOffset.NONE : found;
+        return found.offset() >= end ? FoundOffset.NONE : found;
     }
 
     private OffsetForLeaderEpochResponse endOfEpochs(OffsetForLeaderEpochRequest request, MockRequestContext context) {

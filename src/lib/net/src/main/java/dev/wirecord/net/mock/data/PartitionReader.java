@@ -6,6 +6,7 @@ import dev.wirecord.kafka.FetchResponse_AbortedTransactionBuilder;
 import dev.wirecord.kafka.FetchResponse_EpochEndOffsetBuilder;
 import dev.wirecord.kafka.FetchResponse_LeaderIdAndEpochBuilder;
 import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
+import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.log.FoundOffset;
 import dev.wirecord.net.mock.log.PartitionLog;
@@ -23,7 +24,11 @@ final class PartitionReader {
     /** The first version whose responses include the current leader (KIP-951). */
     private static final int FIRST_WITH_LEADERS = 16;
 
+    /** The first version that consumers may send to followers (KIP-392). */
+    private static final int FIRST_FOR_FOLLOWERS = 11;
+
     private final Topics topics;
+    private final boolean readsFollowers;
     private final MockRequestContext context;
     private final boolean isCommitted;
 
@@ -32,7 +37,9 @@ final class PartitionReader {
      *
      * @param isCommitted whether the isolation level is read_committed
      */
-    PartitionReader(Topics topics, MockRequestContext context, boolean isCommitted) {
+    PartitionReader(Cluster cluster, Topics topics, MockRequestContext context, boolean isCommitted) {
+        // Outside strict mode, MockTopic.moveLeader promises an error from the previous leader.
+        this.readsFollowers = cluster.isStrict() && context.version() >= FIRST_FOR_FOLLOWERS;
         this.topics = topics;
         this.context = context;
         this.isCommitted = isCommitted;
@@ -48,17 +55,24 @@ final class PartitionReader {
         Optional<Partition> partition = find(target);
         if (partition.isEmpty()
                 || check(partition.get(), target) != KafkaError.NONE
-                || divergence(partition.get().log(), target).isPresent()) {
+                || divergence(partition.get(), target).isPresent()) {
             return -1;
         }
         long offset = target.partition().fetchOffset();
-        boolean isInside = offset >= partition.get().log().startOffset()
-                && offset <= partition.get().log().endOffset();
-        return isInside ? partition.get().log().bytesFrom(offset, isCommitted) : -1;
+        boolean isInside = offset >= log(partition.get()).startOffset()
+                && offset <= log(partition.get()).endOffset();
+        return isInside ? log(partition.get()).bytesFrom(offset, isCommitted) : -1;
     }
 
     private KafkaError check(Partition partition, FetchTarget target) {
-        return partition.check(context.broker(), target.partition().currentLeaderEpoch());
+        int epoch = target.partition().currentLeaderEpoch();
+        return readsFollowers
+                ? partition.checkReplica(context.broker(), epoch)
+                : partition.check(context.broker(), epoch);
+    }
+
+    private PartitionLog log(Partition partition) {
+        return partition.log(context.broker());
     }
 
     /**
@@ -80,35 +94,36 @@ final class PartitionReader {
         if (error != KafkaError.NONE) {
             return moved(target, partition.get().leader(), error);
         }
-        Optional<PartitionData> divergence = divergence(partition.get().log(), target);
+        Optional<PartitionData> divergence = divergence(partition.get(), target);
         if (divergence.isPresent()) {
             return divergence.get();
         }
         int most = Math.min(remainingBytes, target.partition().partitionMaxBytes());
-        return partition
-                .get()
-                .log()
+        return log(partition.get())
                 .read(target.partition().fetchOffset(), most, needsOne, isCommitted)
                 .map(slice -> toResponse(target, slice))
                 .orElseGet(() -> failure(target, KafkaError.OFFSET_OUT_OF_RANGE).build());
     }
 
     /** Returns the response for a client whose last fetched epoch does not match the log (KIP-595). */
-    private static Optional<PartitionData> divergence(PartitionLog log, FetchTarget target) {
+    private Optional<PartitionData> divergence(Partition partition, FetchTarget target) {
         int epoch = target.partition().lastFetchedEpoch();
         if (epoch < 0) {
             return Optional.empty();
         }
         long offset = target.partition().fetchOffset();
+        PartitionLog log = log(partition);
         FoundOffset end = log.endOfEpoch(epoch);
-        if (end.offset() < 0 || offset < log.startOffset()) {
+        // A follower learns of an epoch only from its records.
+        boolean isUnknownToFollower = partition.leader().broker() != context.broker() && epoch > log.lastRecordEpoch();
+        if (end.offset() < 0 || isUnknownToFollower || offset < log.startOffset()) {
             return Optional.of(failure(target, KafkaError.OFFSET_OUT_OF_RANGE).build());
         }
         if (end.leaderEpoch() >= epoch && end.offset() >= offset) {
             return Optional.empty();
         }
         return Optional.of(failure(target, KafkaError.NONE)
-                .highWatermark(log.endOffset())
+                .highWatermark(log.highWatermark())
                 .lastStableOffset(log.stableEnd())
                 .logStartOffset(log.startOffset())
                 .divergingEpoch(new FetchResponse_EpochEndOffsetBuilder()
@@ -132,7 +147,7 @@ final class PartitionReader {
     private PartitionData toResponse(FetchTarget target, Slice slice) {
         return new FetchResponse_PartitionDataBuilder()
                 .partitionIndex(target.partition().partition())
-                .highWatermark(slice.logEnd())
+                .highWatermark(slice.highWatermark())
                 .lastStableOffset(slice.stableEnd())
                 .logStartOffset(slice.logStart())
                 .abortedTransactions(

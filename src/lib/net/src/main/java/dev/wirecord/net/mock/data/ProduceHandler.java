@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Handles Produce. Replication is immediate, so all acks levels behave alike. */
+/** Handles Produce. In-sync replicas have a record at once, so no response waits for them. */
 public final class ProduceHandler implements ApiHandler {
 
     /** The value of {@code acks=all}. */
@@ -99,21 +99,19 @@ public final class ProduceHandler implements ApiHandler {
                     KafkaError.of(failed.get().errorCode()).orElseThrow(),
                     "a Produce request with acks=0 failed, so the connection is closed");
         }
-        boolean needsLeaders = context.version() >= FIRST_WITH_LEADERS && hasMoved(responses);
         return new ProduceResponseBuilder()
                 .responses(responses)
-                .nodeEndpoints(needsLeaders ? endpoints() : List.of())
+                .nodeEndpoints(failed.isPresent() ? endpoints(responses) : List.of())
                 .build();
     }
 
-    private static boolean hasMoved(List<TopicProduceResponse> responses) {
+    /** Returns the addresses of the leaders that the responses redirect to. */
+    private List<NodeEndpoint> endpoints(List<TopicProduceResponse> responses) {
         return responses.stream()
                 .flatMap(topic -> topic.partitionResponses().stream())
-                .anyMatch(partition -> partition.errorCode() == KafkaError.NOT_LEADER_OR_FOLLOWER.code());
-    }
-
-    private List<NodeEndpoint> endpoints() {
-        return cluster.running().stream()
+                .map(partition -> partition.currentLeader().leaderId())
+                .distinct()
+                .flatMap(leader -> cluster.running(leader).stream())
                 .map(node -> new ProduceResponse_NodeEndpointBuilder()
                         .nodeId(node.id())
                         .host(node.host())
@@ -228,15 +226,12 @@ public final class ProduceHandler implements ApiHandler {
                         .build();
     }
 
-    private void requireReplicas(Topic topic, Partition partition, int acks) {
-        int inSync = cluster.running(partition.replicas()).size();
-        // Kafka caps min.insync.replicas at the replication factor.
-        int required =
-                Math.min(topic.settings().minInSync(), partition.replicas().size());
-        if (acks == ALL && inSync < required) {
+    private static void requireReplicas(Topic topic, Partition partition, int acks) {
+        if (acks == ALL && partition.replication().isUnderMinIsr()) {
             throw new ApiErrorException(
                     KafkaError.NOT_ENOUGH_REPLICAS,
-                    "the partition has " + inSync + " in-sync replicas, but min.insync.replicas is "
+                    "the partition has " + partition.replication().inSync().size()
+                            + " in-sync replicas, but min.insync.replicas is "
                             + topic.settings().minInSync());
         }
     }
@@ -261,6 +256,13 @@ public final class ProduceHandler implements ApiHandler {
         boolean adds = writer.context().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
                 writer.transactionalId(), batch.producerId(), batch.producerEpoch(), topic, partition, adds);
+        if (error == KafkaError.CONCURRENT_TRANSACTIONS) {
+            // Producers that add partitions themselves would not retry after CONCURRENT_TRANSACTIONS.
+            throw new ApiErrorException(
+                    adds ? error : KafkaError.NOT_ENOUGH_REPLICAS,
+                    "the previous transaction of \"" + writer.transactionalId()
+                            + "\" is waiting for a partition with too few in-sync replicas");
+        }
         if (error != KafkaError.NONE) {
             throw new ApiErrorException(
                     VersionedErrors.ofVerification(error, writer.context().version() >= FIRST_WITH_ABORTABLE),

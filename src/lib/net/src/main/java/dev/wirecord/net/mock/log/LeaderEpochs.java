@@ -11,6 +11,12 @@ final class LeaderEpochs {
 
     private final TreeMap<Integer, Long> starts = new TreeMap<>();
 
+    /** Replaces all epochs with those of another cache. */
+    void copyFrom(LeaderEpochs other) {
+        starts.clear();
+        starts.putAll(other.starts);
+    }
+
     /** Starts a new leader epoch. */
     void begin(int epoch, long startOffset) {
         // The new epoch replaces any epoch without records.

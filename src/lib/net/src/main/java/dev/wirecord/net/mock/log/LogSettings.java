@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param maxBehindMs how far a timestamp may be in the past, in milliseconds
  * @param maxAheadMs how far a timestamp may be in the future, in milliseconds
  * @param minInSync the in-sync replicas that {@code acks=all} requires
+ * @param allowsUncleanElection whether a replica that lacks committed records may become the leader
  * @param retentionMs the retention time in milliseconds; -1 for unlimited
  * @param retentionBytes the retention size of a partition; -1 for unlimited
  */
@@ -24,5 +25,6 @@ public record LogSettings(
         long maxBehindMs,
         long maxAheadMs,
         int minInSync,
+        boolean allowsUncleanElection,
         long retentionMs,
         long retentionBytes) {}

@@ -28,11 +28,30 @@ public final class PartitionLog {
     private long startOffset;
     private long endOffset;
     private long endBytes;
+    private long epochStartOffset;
+    private long highWatermark;
+    private boolean holdsHighWatermark;
 
     /** Creates an empty log in the first leader epoch. */
     public PartitionLog(Storage storage) {
         this.storage = storage;
         epochs.begin(0, 0);
+    }
+
+    /** Returns a copy that later changes do not affect. It reserves no storage. */
+    PartitionLog snapshot() {
+        PartitionLog copy = new PartitionLog(storage);
+        copy.batches.addAll(batches);
+        producers.forEach((id, producer) -> copy.producers.put(id, producer.copy()));
+        copy.aborted.addAll(aborted);
+        copy.epochs.copyFrom(epochs);
+        copy.leaderEpoch = leaderEpoch;
+        copy.startOffset = startOffset;
+        copy.endOffset = endOffset;
+        copy.endBytes = endBytes;
+        copy.epochStartOffset = epochStartOffset;
+        copy.highWatermark = highWatermark;
+        return copy;
     }
 
     /** Returns the log start offset. */
@@ -45,15 +64,37 @@ public final class PartitionLog {
         return endOffset;
     }
 
+    /** Returns the high watermark, before which consumers can read. */
+    public long highWatermark() {
+        return highWatermark;
+    }
+
+    /** Stops the high watermark where it is, or lets it follow the log end again. */
+    public void holdHighWatermark(boolean holds) {
+        holdsHighWatermark = holds;
+        advanceHighWatermark();
+    }
+
+    private void advanceHighWatermark() {
+        if (!holdsHighWatermark) {
+            highWatermark = endOffset;
+        }
+    }
+
+    /** Returns whether the high watermark is before the leader's epoch, so that the leader cannot vouch for it (KIP-207). */
+    public boolean isHighWatermarkStale() {
+        return highWatermark < epochStartOffset;
+    }
+
     /** Returns the last stable offset, before which no transaction is open. */
     public long stableEnd() {
         long firstOpen = producers.values().stream()
                 .map(ProducerState::transactionStart)
                 .flatMapToLong(OptionalLong::stream)
                 .min()
-                .orElse(endOffset);
+                .orElse(highWatermark);
         // The first records of an open transaction may have been deleted.
-        return Math.max(firstOpen, startOffset);
+        return Math.max(Math.min(firstOpen, highWatermark), startOffset);
     }
 
     /** Returns the idempotent producers that have written to the log. */
@@ -68,9 +109,13 @@ public final class PartitionLog {
         return batches.isEmpty() ? 0 : endBytes - batches.get(0).start();
     }
 
-    /** Starts a new leader epoch at the log end. */
+    /** Starts a leader epoch at the log end, unless it is the current one. */
     public void lead(int epoch) {
+        if (epoch == leaderEpoch) {
+            return;
+        }
         leaderEpoch = epoch;
+        epochStartOffset = endOffset;
         epochs.begin(epoch, endOffset);
     }
 
@@ -116,6 +161,7 @@ public final class PartitionLog {
         batches.add(batch);
         endOffset = batch.lastOffset() + 1;
         endBytes = batch.end();
+        advanceHighWatermark();
     }
 
     /**
@@ -148,7 +194,7 @@ public final class PartitionLog {
      *
      * @param maxBytes the size limit
      * @param needsOne whether to return the first batch even if it exceeds the limit
-     * @param isCommitted whether to stop at the last stable offset
+     * @param isCommitted whether to stop at the last stable offset instead of the high watermark
      * @return empty if the offset is out of range
      */
     public Optional<Slice> read(long offset, int maxBytes, boolean needsOne, boolean isCommitted) {
@@ -159,7 +205,7 @@ public final class PartitionLog {
         int first = indexOf(offset);
         int end = first;
         int bytes = 0;
-        while (end < batches.size() && batches.get(end).baseOffset() < (isCommitted ? stable : endOffset)) {
+        while (end < batches.size() && batches.get(end).baseOffset() < (isCommitted ? stable : highWatermark)) {
             int size = batches.get(end).sizeInBytes();
             if (bytes + size > maxBytes && !(needsOne && end == first)) {
                 break;
@@ -173,7 +219,7 @@ public final class PartitionLog {
                 isCommitted ? abortedBetween(offset, limit) : List.of(),
                 startOffset,
                 stable,
-                endOffset));
+                highWatermark));
     }
 
     private List<AbortedTransaction> abortedBetween(long first, long limit) {
@@ -194,7 +240,7 @@ public final class PartitionLog {
     /** Returns the number of bytes that a fetch from an offset would find. */
     public long bytesFrom(long offset, boolean isCommitted) {
         int first = indexOf(offset);
-        int end = isCommitted ? indexOf(stableEnd()) : batches.size();
+        int end = indexOf(visibleEnd(isCommitted));
         return first >= end
                 ? 0
                 : batches.get(end - 1).end() - batches.get(first).start();
@@ -220,9 +266,9 @@ public final class PartitionLog {
         return new FoundOffset(startOffset, -1, epochs.at(startOffset));
     }
 
-    /** Returns the log end offset, or the last stable offset for read_committed. */
-    public FoundOffset latest(boolean isCommitted) {
-        return new FoundOffset(isCommitted ? stableEnd() : endOffset, -1, leaderEpoch);
+    /** Returns the high watermark, or the last stable offset for read_committed. */
+    public long visibleEnd(boolean isCommitted) {
+        return isCommitted ? stableEnd() : highWatermark;
     }
 
     /** Returns the first record whose timestamp is at or after the given one. */
@@ -256,6 +302,11 @@ public final class PartitionLog {
                 record.offset(), record.timestamp(), record.batch().partitionLeaderEpoch());
     }
 
+    /** Returns the leader epoch of the last record; -1 if there has been none. */
+    public int lastRecordEpoch() {
+        return epochs.at(endOffset - 1);
+    }
+
     /** Returns the end offset of a leader epoch; -1 if it is unknown. */
     public FoundOffset endOfEpoch(int epoch) {
         LeaderEpochs.End end = epochs.end(epoch, endOffset);
@@ -265,12 +316,12 @@ public final class PartitionLog {
     /**
      * Deletes the records before an offset.
      *
-     * @param offset the new log start offset; -1 for the log end
+     * @param offset the new log start offset; -1 for the high watermark
      * @return the resulting log start offset, or empty if the offset is out of range
      */
     public OptionalLong deleteBefore(long offset) {
-        long start = offset == -1 ? endOffset : offset;
-        if (start < 0 || start > endOffset) {
+        long start = offset == -1 ? highWatermark : offset;
+        if (start < 0 || start > highWatermark) {
             return OptionalLong.empty();
         }
         startOffset = Math.max(startOffset, start);
@@ -288,7 +339,8 @@ public final class PartitionLog {
     /** Applies time-based and size-based retention. */
     public void retain(LogSettings settings, long now) {
         int count = 0;
-        while (count < batches.size() && isOver(batches.get(count), settings, now)) {
+        int committed = indexOf(highWatermark);
+        while (count < committed && isOver(batches.get(count), settings, now)) {
             count++;
         }
         if (count > 0) {

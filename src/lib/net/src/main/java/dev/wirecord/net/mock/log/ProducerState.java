@@ -23,6 +23,18 @@ final class ProducerState {
     private int coordinatorEpoch = -1;
     private OptionalLong transactionStart = OptionalLong.empty();
 
+    /** Returns an independent copy. */
+    ProducerState copy() {
+        ProducerState copy = new ProducerState();
+        copy.last.addAll(last);
+        copy.epoch = epoch;
+        copy.lastSequence = lastSequence;
+        copy.lastTimestamp = lastTimestamp;
+        copy.coordinatorEpoch = coordinatorEpoch;
+        copy.transactionStart = transactionStart;
+        return copy;
+    }
+
     /** Returns the stored batch of which this one is a retry. */
     Optional<StoredBatch> duplicate(RecordBatch batch) {
         return batch.producerEpoch() != epoch

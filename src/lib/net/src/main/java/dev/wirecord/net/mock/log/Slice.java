@@ -11,9 +11,10 @@ import java.util.List;
  * @param aborted the aborted transactions that have records among them
  * @param logStart the log start offset
  * @param stableEnd the last stable offset
- * @param logEnd the log end offset
+ * @param highWatermark the high watermark
  */
-public record Slice(Records records, List<AbortedTransaction> aborted, long logStart, long stableEnd, long logEnd) {
+public record Slice(
+        Records records, List<AbortedTransaction> aborted, long logStart, long stableEnd, long highWatermark) {
 
     /** Returns whether a batch belongs to an aborted transaction. */
     public boolean isAborted(RecordBatch batch) {

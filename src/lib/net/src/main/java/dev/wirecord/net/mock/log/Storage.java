@@ -46,7 +46,7 @@ public final class Storage {
     }
 
     /** Reserves capacity even beyond the limit. */
-    void force(int bytes) {
+    void force(long bytes) {
         used += bytes;
     }
 

@@ -12,22 +12,19 @@ import dev.wirecord.kafka.ElectLeadersResponse_PartitionResultBuilder;
 import dev.wirecord.kafka.ElectLeadersResponse_ReplicaElectionResultBuilder;
 import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.MockRequestContext;
 import java.util.List;
 import java.util.Optional;
 
-/** Handles ElectLeaders, which restores preferred leaders (KIP-183, KIP-460). */
+/** Handles ElectLeaders, for preferred and unclean leader elections (KIP-183, KIP-460). */
 public final class Elections implements ApiHandler {
 
     private static final int PREFERRED = 0;
 
-    private final Cluster cluster;
     private final Topics topics;
 
-    /** Creates the handler for a cluster. */
-    public Elections(Cluster cluster, Topics topics) {
-        this.cluster = cluster;
+    /** Creates the handler for a cluster's topics. */
+    public Elections(Topics topics) {
         this.topics = topics;
     }
 
@@ -85,13 +82,13 @@ public final class Elections implements ApiHandler {
             return KafkaError.ELECTION_NOT_NEEDED;
         }
         if (type != PREFERRED) {
-            // A partition gets a leader as soon as one of its replicas is running.
-            return KafkaError.ELIGIBLE_LEADERS_NOT_AVAILABLE;
+            partition.electUncleanly();
+            return partition.replication().hasLeader() ? KafkaError.NONE : KafkaError.ELIGIBLE_LEADERS_NOT_AVAILABLE;
         }
-        if (cluster.running(preferred).isEmpty()) {
+        if (!partition.replication().inSync().contains(preferred)) {
             return KafkaError.PREFERRED_LEADER_NOT_AVAILABLE;
         }
-        partition.lead(preferred);
+        partition.moveTo(preferred);
         return KafkaError.NONE;
     }
 }

@@ -1,11 +1,16 @@
 package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.log.LogSettings;
 import dev.wirecord.net.mock.log.PartitionLog;
+import dev.wirecord.net.mock.log.ReplicaLogs;
+import dev.wirecord.net.mock.log.Storage;
+import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.IntPredicate;
 
 /** A partition: its log, replicas and leader. */
 public final class Partition {
@@ -22,16 +27,17 @@ public final class Partition {
     public record Leader(int broker, int epoch) {}
 
     private final int index;
-    private List<Integer> replicas;
-    private final PartitionLog log;
+    private final boolean isStrict;
+    private final Replicas replicas;
+    private final ReplicaLogs logs;
     private final Set<Runnable> watchers = new LinkedHashSet<>();
-    private Leader leader;
+    private final Queue<Runnable> delayedWrites = new ArrayDeque<>();
 
-    Partition(int index, List<Integer> replicas, PartitionLog log) {
+    Partition(int index, List<Integer> brokers, Cluster cluster, Storage storage) {
         this.index = index;
-        this.replicas = replicas;
-        this.log = log;
-        this.leader = new Leader(replicas.get(0), 0);
+        this.isStrict = cluster.isStrict();
+        this.replicas = new Replicas(cluster, brokers);
+        this.logs = new ReplicaLogs(storage);
     }
 
     /** Returns the partition index. */
@@ -41,17 +47,27 @@ public final class Partition {
 
     /** Returns the broker ids of the replicas, preferred leader first. */
     public List<Integer> replicas() {
+        return replicas.assigned();
+    }
+
+    /** Returns the replication state, which only the partition changes. */
+    public Replicas replication() {
         return replicas;
     }
 
-    /** Returns the log, which all replicas share. */
+    /** Returns the leader's log, or the last leader's if there is none. An election can replace it. */
     public PartitionLog log() {
-        return log;
+        return logs.current();
+    }
+
+    /** Returns the log of a replica, which differs from the leader's only while the replica is not in sync. */
+    public PartitionLog log(int broker) {
+        return logs.of(broker);
     }
 
     /** Returns the current leader. */
     public Leader leader() {
-        return leader;
+        return replicas.leader();
     }
 
     /**
@@ -61,45 +77,125 @@ public final class Partition {
      * @return NONE, or the error that redirects the client
      */
     public KafkaError check(int broker, int knownEpoch) {
-        if (knownEpoch >= 0 && knownEpoch != leader.epoch() && replicas.contains(broker)) {
-            return knownEpoch < leader.epoch() ? KafkaError.FENCED_LEADER_EPOCH : KafkaError.UNKNOWN_LEADER_EPOCH;
-        }
-        return leader.broker() == broker ? KafkaError.NONE : KafkaError.NOT_LEADER_OR_FOLLOWER;
+        KafkaError error = checkReplica(broker, knownEpoch);
+        return error == KafkaError.NONE && leader().broker() != broker ? KafkaError.NOT_LEADER_OR_FOLLOWER : error;
     }
 
-    /** Makes another replica the leader. */
+    /** Checks like {@link #check}, for a request that followers serve too. */
+    public KafkaError checkReplica(int broker, int knownEpoch) {
+        if (!replicas().contains(broker)) {
+            return KafkaError.NOT_LEADER_OR_FOLLOWER;
+        }
+        int epoch = leader().epoch();
+        if (knownEpoch >= 0 && knownEpoch != epoch) {
+            return knownEpoch < epoch ? KafkaError.FENCED_LEADER_EPOCH : KafkaError.UNKNOWN_LEADER_EPOCH;
+        }
+        return KafkaError.NONE;
+    }
+
+    /** Makes another replica the leader. In strict mode it must be in sync. */
     public void moveTo(int broker) {
-        if (!replicas.contains(broker)) {
+        if (!replicas().contains(broker)) {
             throw new IllegalArgumentException("the leader of partition " + index + " must be one of its replicas "
-                    + replicas + ", but was " + broker);
+                    + replicas() + ", but was " + broker);
         }
-        lead(broker);
+        if (isStrict && !replicas.inSync().contains(broker)) {
+            throw new IllegalArgumentException("in strict mode, the leader of partition " + index
+                    + " must be one of its in-sync replicas " + replicas.inSync() + ", but was " + broker);
+        }
+        change(() -> replicas.lead(broker));
     }
 
-    /** Makes another broker the leader. */
-    void lead(int broker) {
-        if (leader.broker() == broker) {
-            return;
+    /** Applies the topic's configs. */
+    void configure(LogSettings settings) {
+        replicas.configure(settings);
+        // Otherwise no config affects the leader, and an update would undo a move to a stopped broker.
+        if (isStrict) {
+            update();
         }
-        leader = new Leader(broker, leader.epoch() + 1);
-        log.lead(leader.epoch());
-        changed();
+    }
+
+    /** Adjusts the ISR and the leader after a broker has stopped or started. */
+    void update() {
+        change(replicas::update);
+    }
+
+    /** Elects any running replica if there is no leader. The records that it lacks are lost. */
+    void electUncleanly() {
+        change(replicas::updateWithUncleanElection);
     }
 
     /** Reassigns the partition to other brokers. */
-    void place(List<Integer> brokers, IntPredicate isRunning) {
-        replicas = List.copyOf(brokers);
-        elect(broker -> replicas.contains(broker) && isRunning.test(broker));
+    void reassign(List<Integer> brokers) {
+        if (isStrict) {
+            brokers.stream().filter(broker -> !replicas().contains(broker)).forEach(logs::add);
+        }
+        change(() -> {
+            replicas.reassign(brokers);
+            replicas.update();
+        });
     }
 
-    /** Elects the first running replica if the leader is not running. */
-    void elect(IntPredicate isRunning) {
-        if (!isRunning.test(leader.broker())) {
-            lead(replicas.stream().filter(isRunning::test).findFirst().orElse(NO_LEADER));
+    /** Cancels the ongoing reassignment. */
+    void cancelReassignment() {
+        change(() -> {
+            replicas.cancelReassignment();
+            replicas.update();
+        });
+    }
+
+    /** Changes the replication state, and brings the logs and waiting requests in line with it. */
+    private void change(Runnable change) {
+        change.run();
+        // New replicas must have the records before a reassignment makes one of them the leader.
+        updateLogs();
+        if (replicas.completeReassignment()) {
+            updateLogs();
+        }
+        if (canCommit()) {
+            runDelayedWrites();
+        }
+        changed();
+    }
+
+    private void updateLogs() {
+        if (replicas.hasLeader()) {
+            if (isStrict) {
+                logs.replicate(leader().broker(), replicas.inSync(), replicas());
+            }
+            log().lead(leader().epoch());
+        }
+        log().holdHighWatermark(!canCommit());
+    }
+
+    private boolean canCommit() {
+        return !isStrict || !replicas.isUnderMinIsr();
+    }
+
+    /** Runs a write now, or in strict mode as soon as the partition has enough in-sync replicas or is deleted. */
+    public void whenWritable(Runnable write) {
+        if (canCommit()) {
+            write.run();
+        } else {
+            delayedWrites.add(write);
         }
     }
 
-    /** Adds a watcher that is called after each append or leader change, until it is removed. */
+    private void runDelayedWrites() {
+        while (!delayedWrites.isEmpty()) {
+            delayedWrites.remove().run();
+        }
+    }
+
+    /** Releases its storage, and wakes pending fetches. */
+    void delete() {
+        runDelayedWrites();
+        log().delete();
+        replicas.lead(NO_LEADER);
+        changed();
+    }
+
+    /** Adds a watcher that is called after each append, and each change of the leader or ISR, until it is removed. */
     public void watch(Runnable watcher) {
         watchers.add(watcher);
     }

@@ -17,8 +17,6 @@ import dev.wirecord.kafka.DescribeProducersResponseBuilder;
 import dev.wirecord.kafka.DescribeProducersResponse_PartitionResponseBuilder;
 import dev.wirecord.kafka.DescribeProducersResponse_ProducerStateBuilder;
 import dev.wirecord.kafka.DescribeProducersResponse_TopicResponseBuilder;
-import dev.wirecord.kafka.ListPartitionReassignmentsRequest;
-import dev.wirecord.kafka.ListPartitionReassignmentsResponseBuilder;
 import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.MockRequestContext;
@@ -26,7 +24,7 @@ import dev.wirecord.net.mock.log.ActiveProducer;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the log directories, producers and reassignments of partitions. */
+/** Describes the log directories and producers of partitions. */
 public final class PartitionListing implements ApiHandler {
 
     /** The log directory of every broker. */
@@ -42,13 +40,7 @@ public final class PartitionListing implements ApiHandler {
     @Override
     public void serve(Apis apis) {
         apis.register(DescribeLogDirsRequest.class, this::describeLogs)
-                .register(DescribeProducersRequest.class, this::describeProducers)
-                // Reassignments complete at once, so none is ever in progress.
-                .register(
-                        ListPartitionReassignmentsRequest.class,
-                        (request, context) -> new ListPartitionReassignmentsResponseBuilder()
-                                .errorMessage(null)
-                                .build());
+                .register(DescribeProducersRequest.class, this::describeProducers);
     }
 
     @Override
@@ -63,7 +55,8 @@ public final class PartitionListing implements ApiHandler {
                                         && isWanted(request, topic, partition))
                                 .map(partition -> new DescribeLogDirsResponse_DescribeLogDirsPartitionBuilder()
                                         .partitionIndex(partition.index())
-                                        .partitionSize(partition.log().sizeInBytes())
+                                        .partitionSize(
+                                                partition.log(context.broker()).sizeInBytes())
                                         .build())
                                 .toList())
                         .build())
@@ -101,7 +94,7 @@ public final class PartitionListing implements ApiHandler {
     private PartitionResponse describeProducers(String topic, int index, MockRequestContext context) {
         Optional<Partition> partition = topics.find(topic).flatMap(found -> found.partition(index));
         KafkaError error = partition
-                .map(found -> found.check(context.broker(), -1))
+                .map(found -> found.checkReplica(context.broker(), -1))
                 .orElse(
                         TopicNames.isValid(topic)
                                 ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION
@@ -111,7 +104,7 @@ public final class PartitionListing implements ApiHandler {
                 .errorCode(error.code())
                 .activeProducers(
                         error == KafkaError.NONE
-                                ? partition.orElseThrow().log().producers().stream()
+                                ? partition.orElseThrow().log(context.broker()).producers().stream()
                                         .map(PartitionListing::describe)
                                         .toList()
                                 : List.of())

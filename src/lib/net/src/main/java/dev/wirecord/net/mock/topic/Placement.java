@@ -108,6 +108,22 @@ public final class Placement {
     }
 
     /**
+     * Validates the manual assignment of new partitions.
+     *
+     * @throws ApiErrorException if it is {@linkplain #require invalid}, or a partition would have no leader
+     */
+    void requireNew(List<List<Integer>> chosen) {
+        require(chosen);
+        for (List<Integer> replicas : chosen) {
+            if (cluster.running(replicas).isEmpty()) {
+                throw new ApiErrorException(
+                        KafkaError.INVALID_REPLICA_ASSIGNMENT,
+                        "a new partition needs a running replica, but the brokers " + replicas + " are stopped");
+            }
+        }
+    }
+
+    /**
      * Validates a manual assignment.
      *
      * @throws ApiErrorException if a broker does not exist, or occurs twice for one partition

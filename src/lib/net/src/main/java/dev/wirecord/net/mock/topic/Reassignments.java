@@ -13,13 +13,20 @@ import dev.wirecord.kafka.AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitio
 import dev.wirecord.kafka.AlterReplicaLogDirsResponseBuilder;
 import dev.wirecord.kafka.AlterReplicaLogDirsResponse_AlterReplicaLogDirPartitionResultBuilder;
 import dev.wirecord.kafka.AlterReplicaLogDirsResponse_AlterReplicaLogDirTopicResultBuilder;
+import dev.wirecord.kafka.ListPartitionReassignmentsRequest;
+import dev.wirecord.kafka.ListPartitionReassignmentsResponse;
+import dev.wirecord.kafka.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
+import dev.wirecord.kafka.ListPartitionReassignmentsResponseBuilder;
+import dev.wirecord.kafka.ListPartitionReassignmentsResponse_OngoingPartitionReassignmentBuilder;
+import dev.wirecord.kafka.ListPartitionReassignmentsResponse_OngoingTopicReassignmentBuilder;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
 import dev.wirecord.net.mock.MockRequestContext;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Reassigns partitions to other brokers (KIP-455) or log directories, which completes at once. */
+/** Reassigns partitions to other brokers (KIP-455) or log directories, and lists ongoing reassignments. */
 public final class Reassignments implements ApiHandler {
 
     private final Topics topics;
@@ -34,6 +41,7 @@ public final class Reassignments implements ApiHandler {
     @Override
     public void serve(Apis apis) {
         apis.register(AlterPartitionReassignmentsRequest.class, this::alter)
+                .register(ListPartitionReassignmentsRequest.class, this::list)
                 .register(AlterReplicaLogDirsRequest.class, this::moveLogDirs);
     }
 
@@ -68,6 +76,39 @@ public final class Reassignments implements ApiHandler {
                 .build();
     }
 
+    private ListPartitionReassignmentsResponse list(
+            ListPartitionReassignmentsRequest request, MockRequestContext context) {
+        Stream<OngoingTopicReassignment> found = request.topics() == null
+                ? topics.all().stream().map(topic -> list(topic, topic.partitions().stream()))
+                : request.topics().stream()
+                        .flatMap(requested -> topics
+                                .find(requested.name())
+                                .map(topic -> list(
+                                        topic,
+                                        requested.partitionIndexes().stream()
+                                                .flatMap(index -> topic.partition(index).stream())))
+                                .stream());
+        return new ListPartitionReassignmentsResponseBuilder()
+                .errorMessage(null)
+                .topics(found.filter(topic -> !topic.partitions().isEmpty()).toList())
+                .build();
+    }
+
+    private static OngoingTopicReassignment list(Topic topic, Stream<Partition> partitions) {
+        return new ListPartitionReassignmentsResponse_OngoingTopicReassignmentBuilder()
+                .name(topic.name())
+                .partitions(partitions
+                        .filter(partition -> partition.replication().isReassigning())
+                        .map(partition -> new ListPartitionReassignmentsResponse_OngoingPartitionReassignmentBuilder()
+                                .partitionIndex(partition.index())
+                                .replicas(partition.replicas())
+                                .addingReplicas(partition.replication().adding())
+                                .removingReplicas(partition.replication().removing())
+                                .build())
+                        .toList())
+                .build();
+    }
+
     private AlterReplicaLogDirsResponse moveLogDirs(AlterReplicaLogDirsRequest request, MockRequestContext context) {
         return new AlterReplicaLogDirsResponseBuilder()
                 .results(request.dirs().stream()
@@ -76,7 +117,8 @@ public final class Reassignments implements ApiHandler {
                                         .topicName(topic.name())
                                         .partitions(topic.partitions().stream()
                                                 .distinct()
-                                                .map(partition -> moveLogDir(logDir.path(), topic.name(), partition))
+                                                .map(partition -> moveLogDir(
+                                                        logDir.path(), topic.name(), partition, context.broker()))
                                                 .toList())
                                         .build()))
                         .toList())
@@ -84,14 +126,14 @@ public final class Reassignments implements ApiHandler {
     }
 
     /** Handles a move between log directories, of which there is only one. */
-    private AlterReplicaLogDirPartitionResult moveLogDir(String logDir, String topic, int partition) {
+    private AlterReplicaLogDirPartitionResult moveLogDir(String logDir, String topic, int partition, int broker) {
         KafkaError error = !logDir.equals(PartitionListing.LOG_DIR)
                 ? KafkaError.LOG_DIR_NOT_FOUND
                 : topics.find(topic)
-                                .flatMap(found -> found.partition(partition))
-                                .isPresent()
-                        ? KafkaError.NONE
-                        : KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
+                        .flatMap(found -> found.partition(partition))
+                        .map(found ->
+                                found.replicas().contains(broker) ? KafkaError.NONE : KafkaError.REPLICA_NOT_AVAILABLE)
+                        .orElse(KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
         return new AlterReplicaLogDirsResponse_AlterReplicaLogDirPartitionResultBuilder()
                 .partitionIndex(partition)
                 .errorCode(error.code())
@@ -105,17 +147,18 @@ public final class Reassignments implements ApiHandler {
                         KafkaError.UNKNOWN_TOPIC_OR_PARTITION,
                         "partition " + topic + "-" + requested.partitionIndex() + " does not exist"));
         if (requested.replicas() == null) {
-            throw new ApiErrorException(
-                    KafkaError.NO_REASSIGNMENT_IN_PROGRESS, "the partition is not being reassigned");
+            partition.cancelReassignment();
+            return;
         }
         placement.require(List.of(requested.replicas()));
-        if (!mayChangeCount
-                && requested.replicas().size() != partition.replicas().size()) {
+        int replicationFactor =
+                partition.replicas().size() - partition.replication().removing().size();
+        if (!mayChangeCount && requested.replicas().size() != replicationFactor) {
             throw new ApiErrorException(
                     KafkaError.INVALID_REPLICATION_FACTOR,
-                    "replication factor must remain " + partition.replicas().size() + ", but was "
+                    "replication factor must remain " + replicationFactor + ", but was "
                             + requested.replicas().size());
         }
-        topics.place(partition, requested.replicas());
+        partition.reassign(requested.replicas());
     }
 }

@@ -33,6 +33,7 @@ public final class Topic {
         this.inherited = inherited;
         this.settings = settings(configs, inherited);
         this.partitions = List.copyOf(partitions);
+        configurePartitions();
     }
 
     /** Returns whether a name is that of one of Kafka's internal topics, which clients cannot write to. */
@@ -59,12 +60,18 @@ public final class Topic {
     void configure(Map<String, String> newConfigs) {
         settings = settings(newConfigs, inherited);
         configs = Map.copyOf(newConfigs);
+        configurePartitions();
     }
 
     /** Replaces the broker defaults that apply to configs without an override. */
     void inherit(BrokerDefaults newInherited) {
         inherited = newInherited;
         settings = settings(configs, newInherited);
+        configurePartitions();
+    }
+
+    private void configurePartitions() {
+        partitions.forEach(partition -> partition.configure(settings()));
     }
 
     private static Map<Integer, LogSettings> settings(Map<String, String> own, BrokerDefaults inherited) {
@@ -108,13 +115,11 @@ public final class Topic {
         List<Partition> all = new ArrayList<>(partitions);
         all.addAll(more);
         partitions = List.copyOf(all);
+        more.forEach(partition -> partition.configure(settings()));
     }
 
     /** Releases its storage, and wakes pending fetches. */
     void delete() {
-        for (Partition partition : partitions) {
-            partition.log().delete();
-            partition.lead(Partition.NO_LEADER);
-        }
+        partitions.forEach(Partition::delete);
     }
 }

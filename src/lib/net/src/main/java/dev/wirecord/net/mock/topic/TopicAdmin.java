@@ -149,7 +149,7 @@ public final class TopicAdmin implements ApiHandler {
         }
         List<List<Integer>> chosen =
                 ordered.stream().map(CreatableReplicaAssignment::brokerIds).toList();
-        placement.require(chosen);
+        placement.requireNew(chosen);
         return chosen;
     }
 
@@ -214,7 +214,7 @@ public final class TopicAdmin implements ApiHandler {
                     "the number of assignments must equal the number of new partitions (" + more + "), but was "
                             + chosen.size());
         }
-        placement.require(chosen);
+        placement.requireNew(chosen);
         return chosen;
     }
 }

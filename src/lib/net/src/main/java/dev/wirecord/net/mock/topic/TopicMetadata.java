@@ -117,7 +117,11 @@ public final class TopicMetadata implements ApiHandler {
                                                 partition.errorCode() == 0
                                                         ? KafkaError.REPLICA_NOT_AVAILABLE.code()
                                                         : partition.errorCode())
-                                        .replicaNodes(partition.isrNodes())
+                                        .replicaNodes(partition.replicaNodes().stream()
+                                                .filter(broker -> !partition
+                                                        .offlineReplicas()
+                                                        .contains(broker))
+                                                .toList())
                                         .build())
                         .toList())
                 .build();
@@ -202,7 +206,6 @@ public final class TopicMetadata implements ApiHandler {
 
     private MetadataResponsePartition describe(Partition partition) {
         Partition.Leader leader = partition.leader();
-        List<Integer> inSync = cluster.running(partition.replicas());
         boolean hasLeader = leader.broker() != Partition.NO_LEADER;
         return new MetadataResponse_MetadataResponsePartitionBuilder()
                 .errorCode((hasLeader ? KafkaError.NONE : KafkaError.LEADER_NOT_AVAILABLE).code())
@@ -210,10 +213,8 @@ public final class TopicMetadata implements ApiHandler {
                 .leaderId(leader.broker())
                 .leaderEpoch(leader.epoch())
                 .replicaNodes(partition.replicas())
-                .isrNodes(inSync)
-                .offlineReplicas(partition.replicas().stream()
-                        .filter(broker -> !inSync.contains(broker))
-                        .toList())
+                .isrNodes(partition.replication().inSync())
+                .offlineReplicas(partition.replication().offline())
                 .build();
     }
 
@@ -228,17 +229,17 @@ public final class TopicMetadata implements ApiHandler {
         return new DescribeClusterResponseBuilder()
                 .clusterId(cluster.id())
                 .controllerId(controller())
-                .brokers(cluster.running().stream()
-                        .map(TopicMetadata::clusterBroker)
-                        .toList())
+                .brokers((request.includeFencedBrokers() ? cluster.nodes() : cluster.running())
+                        .stream().map(this::clusterBroker).toList())
                 .clusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations() ? Operations.ON_CLUSTER : Operations.NOT_REQUESTED)
                 .build();
     }
 
-    private static DescribeClusterBroker clusterBroker(Node node) {
+    private DescribeClusterBroker clusterBroker(Node node) {
         return new DescribeClusterResponse_DescribeClusterBrokerBuilder()
                 .brokerId(node.id())
+                .isFenced(cluster.running(node.id()).isEmpty())
                 .host(node.host())
                 .port(node.port())
                 .build();

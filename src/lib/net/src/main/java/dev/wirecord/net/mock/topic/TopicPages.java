@@ -13,7 +13,6 @@ import dev.wirecord.kafka.DescribeTopicPartitionsResponse_DescribeTopicPartition
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
-import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.Operations;
 import java.util.ArrayList;
@@ -26,12 +25,10 @@ public final class TopicPages implements ApiHandler {
     /** The brokers' default of max.request.partition.size.limit. */
     private static final int MAX_PARTITIONS = 2000;
 
-    private final Cluster cluster;
     private final Topics topics;
 
-    /** Creates the handler for a cluster. */
-    public TopicPages(Cluster cluster, Topics topics) {
-        this.cluster = cluster;
+    /** Creates the handler for a cluster's topics. */
+    public TopicPages(Topics topics) {
         this.topics = topics;
     }
 
@@ -111,18 +108,16 @@ public final class TopicPages implements ApiHandler {
 
     private DescribeTopicPartitionsResponsePartition describe(Partition partition) {
         Partition.Leader leader = partition.leader();
-        List<Integer> inSync = cluster.running(partition.replicas());
+        Replicas replicas = partition.replication();
         return new DescribeTopicPartitionsResponse_DescribeTopicPartitionsResponsePartitionBuilder()
                 .partitionIndex(partition.index())
                 .leaderId(leader.broker())
                 .leaderEpoch(leader.epoch())
                 .replicaNodes(partition.replicas())
-                .isrNodes(inSync)
-                .eligibleLeaderReplicas(List.of())
-                .lastKnownElr(List.of())
-                .offlineReplicas(partition.replicas().stream()
-                        .filter(broker -> !inSync.contains(broker))
-                        .toList())
+                .isrNodes(replicas.inSync())
+                .eligibleLeaderReplicas(replicas.eligible())
+                .lastKnownElr(replicas.lastKnownEligible())
+                .offlineReplicas(replicas.offline())
                 .build();
     }
 }

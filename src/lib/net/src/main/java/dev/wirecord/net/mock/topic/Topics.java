@@ -4,7 +4,6 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.config.BrokerDefaults;
-import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Storage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -93,9 +92,7 @@ public final class Topics {
     private List<Partition> partitions(int first, List<List<Integer>> replicas) {
         List<Partition> partitions = new ArrayList<>();
         for (List<Integer> brokers : replicas) {
-            Partition partition = new Partition(first + partitions.size(), brokers, new PartitionLog(storage));
-            elect(partition);
-            partitions.add(partition);
+            partitions.add(new Partition(first + partitions.size(), brokers, cluster, storage));
         }
         return partitions;
     }
@@ -106,18 +103,9 @@ public final class Topics {
         changed();
     }
 
-    /** Elects new leaders for the partitions whose leader is not running. */
+    /** Adjusts the ISR and the leader of each partition to the running brokers. */
     void elect() {
-        all().forEach(topic -> topic.partitions().forEach(this::elect));
-    }
-
-    private void elect(Partition partition) {
-        partition.elect(broker -> cluster.running(broker).isPresent());
-    }
-
-    /** Reassigns a partition to other brokers, which are in sync at once. */
-    void place(Partition partition, List<Integer> brokers) {
-        partition.place(brokers, broker -> cluster.running(broker).isPresent());
+        all().forEach(topic -> topic.partitions().forEach(Partition::update));
     }
 
     /** Deletes a topic with its records. */
@@ -136,6 +124,13 @@ public final class Topics {
                 partition.changed();
             }
         }
+    }
+
+    /** Elects a leader for each partition that has none, even if it lacks records. */
+    public void electUncleanly() {
+        all().forEach(topic -> topic.partitions().stream()
+                .filter(partition -> !partition.replication().hasLeader())
+                .forEach(Partition::electUncleanly));
     }
 
     /** Deletes all records. Offsets and producer state stay. */

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The transaction state of one transactional id. There are no prepare states, because markers are written at once. */
+/** The transaction state of one transactional id. */
 final class Transaction {
 
     private static final short NO_EPOCH = -1;
@@ -17,6 +17,8 @@ final class Transaction {
     enum State {
         EMPTY("Empty"),
         ONGOING("Ongoing"),
+        PREPARE_COMMIT("PrepareCommit"),
+        PREPARE_ABORT("PrepareAbort"),
         COMMITTED("CompleteCommit"),
         ABORTED("CompleteAbort");
 
@@ -55,7 +57,20 @@ final class Transaction {
     }
 
     State state() {
+        if (isPreparing()) {
+            return state == State.COMMITTED ? State.PREPARE_COMMIT : State.PREPARE_ABORT;
+        }
         return state;
+    }
+
+    /** Returns whether the transaction has ended, but some of its partitions still lack their marker. */
+    boolean isPreparing() {
+        return state != State.ONGOING && !parts.isEmpty();
+    }
+
+    /** Removes a partition from the ended transaction, because it has its marker. */
+    void marked(Part part) {
+        parts.remove(part);
     }
 
     long producerId() {
@@ -173,7 +188,7 @@ final class Transaction {
         }
     }
 
-    /** Ends the transaction. */
+    /** Ends the transaction. It is complete when all its partitions are {@linkplain #marked marked}. */
     Outcome end(boolean isCommitted, boolean bumpsEpochs) {
         long writer = producerId;
         short markerEpoch = (short) (bumpsEpochs ? epoch + 1 : epoch);
@@ -185,7 +200,6 @@ final class Transaction {
         Outcome outcome = new Outcome(writer, markerEpoch, isCommitted, Set.copyOf(parts), Set.copyOf(groups));
 
         state = isCommitted ? State.COMMITTED : State.ABORTED;
-        parts.clear();
         groups.clear();
         return outcome;
     }

@@ -125,13 +125,16 @@ public final class TransactionCoordinator implements ApiHandler {
     }
 
     private KafkaError initTransactional(Transaction transaction, InitProducerIdRequest request) {
+        if (transaction.isPreparing()) {
+            return KafkaError.CONCURRENT_TRANSACTIONS;
+        }
         if (transaction.state() != Transaction.State.ONGOING) {
             return transaction.init(request.producerId(), request.producerEpoch(), request.transactionTimeoutMs());
         }
         if (request.producerId() != -1 && request.producerId() != transaction.producerId()) {
             return KafkaError.PRODUCER_FENCED;
         }
-        transactions.tell(transaction.end(false, true));
+        transactions.end(transaction, false, true);
         return KafkaError.CONCURRENT_TRANSACTIONS;
     }
 
@@ -233,8 +236,11 @@ public final class TransactionCoordinator implements ApiHandler {
         boolean bumpsEpochs = context.version() >= FIRST_THAT_BUMPS_EPOCHS;
         Transaction.Ending ending =
                 transaction.ending(request.producerId(), request.producerEpoch(), request.committed(), bumpsEpochs);
+        if (ending.error() == KafkaError.NONE && transaction.isPreparing()) {
+            ending = new Transaction.Ending(KafkaError.CONCURRENT_TRANSACTIONS);
+        }
         if (ending.isDue()) {
-            transactions.tell(transaction.end(request.committed(), bumpsEpochs));
+            transactions.end(transaction, request.committed(), bumpsEpochs);
         }
         EndTxnResponseBuilder response = new EndTxnResponseBuilder().errorCode(code(ending.error(), context));
         if (ending.error() == KafkaError.NONE) {

@@ -71,6 +71,9 @@ public final class TransactionMarkers implements ApiHandler {
         if (error != KafkaError.NONE) {
             return error;
         }
+        if (partition.orElseThrow().replication().isUnderMinIsr()) {
+            return KafkaError.NOT_ENOUGH_REPLICAS;
+        }
         if (partition.orElseThrow().log().producers().stream()
                 .anyMatch(producer -> producer.id() == marker.producerId()
                         && producer.epoch() <= marker.producerEpoch()

@@ -110,6 +110,9 @@ public final class Transactions implements OffsetTransactions {
         if (error != KafkaError.NONE) {
             return error;
         }
+        if (transaction.isPreparing()) {
+            return KafkaError.CONCURRENT_TRANSACTIONS;
+        }
         if (!has.test(transaction)) {
             if (!adds) {
                 return KafkaError.TRANSACTION_ABORTABLE;
@@ -147,15 +150,21 @@ public final class Transactions implements OffsetTransactions {
     }
 
     private void abort(Transaction transaction) {
-        tell(transaction.end(false, true));
+        end(transaction, false, true);
     }
 
-    /** Writes the markers to all partitions of a transaction, and notifies its groups. */
-    void tell(Transaction.Outcome outcome) {
+    /** Ends a transaction, writes its markers as soon as each partition accepts them, and notifies its groups. */
+    void end(Transaction transaction, boolean isCommitted, boolean bumpsEpochs) {
+        Transaction.Outcome outcome = transaction.end(isCommitted, bumpsEpochs);
         for (Transaction.Part part : outcome.parts()) {
             topics.find(part.topic())
                     .flatMap(topic -> topic.partition(part.partition()))
-                    .ifPresent(partition -> mark(partition, outcome));
+                    .ifPresentOrElse(
+                            partition -> partition.whenWritable(() -> {
+                                mark(partition, outcome);
+                                transaction.marked(part);
+                            }),
+                            () -> transaction.marked(part));
         }
         outcome.groups()
                 .forEach(group -> listeners.forEach(

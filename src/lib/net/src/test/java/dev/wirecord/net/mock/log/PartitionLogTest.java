@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PartitionLogTest {
 
     private static final LogSettings USUAL =
-            new LogSettings(1000, false, false, Optional.empty(), 1000, 10, 1, 100, -1);
+            new LogSettings(1000, false, false, Optional.empty(), 1000, 10, 1, false, 100, -1);
 
     private final Storage storage = new Storage(10_000, warning -> {});
     private final PartitionLog log = new PartitionLog(storage);

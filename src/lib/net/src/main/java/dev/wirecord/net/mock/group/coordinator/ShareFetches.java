@@ -181,8 +181,6 @@ final class ShareFetches implements Handlers {
         Map<UUID, List<PartitionData>> byTopic = new TreeMap<>();
         found.forEach((id, data) ->
                 byTopic.computeIfAbsent(id.topicId(), any -> new ArrayList<>()).add(data));
-        boolean hasMoved =
-                found.values().stream().anyMatch(data -> data.currentLeader().leaderId() > 0);
         return new ShareFetchResponseBuilder()
                 .acquisitionLockTimeoutMs(shares.lockTimeoutMs(session))
                 .responses(byTopic.entrySet().stream()
@@ -191,16 +189,16 @@ final class ShareFetches implements Handlers {
                                 .partitions(topic.getValue())
                                 .build())
                         .toList())
-                .nodeEndpoints(
-                        hasMoved
-                                ? access.cluster().running().stream()
-                                        .map(node -> new ShareFetchResponse_NodeEndpointBuilder()
-                                                .nodeId(node.id())
-                                                .host(node.host())
-                                                .port(node.port())
-                                                .build())
-                                        .toList()
-                                : List.of())
+                .nodeEndpoints(found.values().stream()
+                        .map(data -> data.currentLeader().leaderId())
+                        .distinct()
+                        .flatMap(leader -> access.cluster().running(leader).stream())
+                        .map(node -> new ShareFetchResponse_NodeEndpointBuilder()
+                                .nodeId(node.id())
+                                .host(node.host())
+                                .port(node.port())
+                                .build())
+                        .toList())
                 .build();
     }
 }

@@ -139,7 +139,7 @@ final class ShareOffsets implements Handlers {
                                         .partitionIndex(index)
                                         .startOffset(records.start())
                                         .leaderEpoch(partition.leader().epoch())
-                                        .lag(records.left(partition.log().endOffset()))
+                                        .lag(records.left(partition.log().highWatermark()))
                                         .build()))
                 .orElseGet(() -> missing(index));
     }

@@ -31,12 +31,12 @@ public record ShareSettings(
      */
     public long begin(PartitionLog log, long now) {
         if (backlog.isZero()) {
-            return log.endOffset();
+            return log.highWatermark();
         }
         if (backlog.compareTo(Duration.ofMillis(now)) >= 0) {
             return log.startOffset();
         }
         long found = log.atTime(now - backlog.toMillis()).offset();
-        return found < 0 ? log.endOffset() : found;
+        return found < 0 ? log.highWatermark() : found;
     }
 }
