@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.internal.transport.Endpoint;
+import dev.wirecord.net.raw.ClusterComparison;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
@@ -36,10 +38,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three real brokers behind a proxy, with Kafka's own clients. */
+/** Three real brokers behind a proxy, with Kafka's own clients. The comparison with the mock shares these brokers. */
 @Tag("broker")
 class ProxiedClusterTest {
 
@@ -50,9 +53,12 @@ class ProxiedClusterTest {
 
     @BeforeAll
     static void startBrokers() {
-        BROKERS.add(KafkaBroker.start());
-        BROKERS.add(BROKERS.get(0).join(2));
-        BROKERS.add(BROKERS.get(0).join(3));
+        BROKERS.add(KafkaBroker.start(ClusterComparison.BROKER_CONFIGS));
+        // Starting takes seconds, so the other two start concurrently.
+        CompletableFuture<KafkaBroker> third =
+                CompletableFuture.supplyAsync(() -> BROKERS.get(0).join(3, ClusterComparison.BROKER_CONFIGS));
+        BROKERS.add(BROKERS.get(0).join(2, ClusterComparison.BROKER_CONFIGS));
+        BROKERS.add(third.join());
     }
 
     @AfterAll
@@ -168,6 +174,16 @@ class ProxiedClusterTest {
             admin.listTopics().names().get();
 
             assertTrue(System.nanoTime() - start >= delay.toNanos());
+        }
+    }
+
+    /** Runs after the other tests, because a failure can leave brokers stopped. */
+    @Nested
+    class MockAgrees {
+
+        @Test
+        void whileBrokersStopAndReturn() throws Exception {
+            ClusterComparison.run(BROKERS);
         }
     }
 

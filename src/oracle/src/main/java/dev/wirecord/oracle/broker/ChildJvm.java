@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ChildJvm {
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
     private static final int TAIL_LINES = 60;
 
     /** A quick start, few threads, little memory: no child here lives long enough to gain from more. */

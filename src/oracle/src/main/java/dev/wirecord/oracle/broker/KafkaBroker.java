@@ -86,7 +86,12 @@ public final class KafkaBroker implements AutoCloseable {
      * @param id its node id; the first broker has 1
      */
     public KafkaBroker join(int id) {
-        return start(new Node(id, node.clusterId(), ports.controller(), Map.of()), Ports::free);
+        return join(id, Map.of());
+    }
+
+    /** Starts another broker like {@link #join(int)}, with more configs. */
+    public KafkaBroker join(int id, Map<String, String> settings) {
+        return start(new Node(id, node.clusterId(), ports.controller(), settings), Ports::free);
     }
 
     /** Somebody may take a port between our choosing it and Kafka's binding it: bad luck once, a fault if it lasts. */

@@ -67,7 +67,7 @@ final class Responses {
                 }
             }
             if (object.path("name").asText().equals("min.insync.replicas")) {
-                // A broker with eligible leader replicas sets this config for the whole cluster. The mock has none.
+                // A broker with eligible leader replicas sets this config for the whole cluster. The mock does not.
                 object.remove(List.of("config_source", "synonyms"));
             }
             return object;
