@@ -4,6 +4,7 @@ import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.processor.SourceName.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,13 +76,14 @@ final class ObscuredNames {
     }
 
     private void renameObscuringVariables() {
-        Set<String> obscuring = obscured.stream()
+        Map<String, String> newNames = obscured.stream()
                 .map(SourceName::first)
                 .filter(variable -> !publicFields.contains(variable))
-                .collect(Collectors.toSet());
+                .distinct()
+                .collect(Collectors.toMap(Function.identity(), this::unused));
         replaceFirstIdentifiers(
-                name -> obscuring.contains(name.first()) && name.context() != Context.TYPE && !obscured.contains(name)
-                        ? Optional.of(unused(name.first()))
+                name -> newNames.containsKey(name.first()) && name.context() != Context.TYPE && !obscured.contains(name)
+                        ? Optional.of(newNames.get(name.first()))
                         : Optional.empty());
     }
 
