@@ -8,6 +8,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
+import java.util.Set;
 
 /** Null only where both Kafka and Java have one, and alike in all versions in which a field is tagged. */
 final class NullabilityCheck implements MessageCheck {
@@ -27,8 +28,9 @@ final class NullabilityCheck implements MessageCheck {
 
     /** Reports {@code @Nullable} components that the codec would reject when they are null. */
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
+        Set<String> nullable = struct.element() == null ? Set.of() : Nullness.nullableMembers(struct.element());
         for (FieldDeclaration component : struct.components()) {
-            if (struct.element() != null && Nullness.hasAnyNullable(struct.element(), component.component())) {
+            if (nullable.contains(component.component())) {
                 noteIdle(component, diagnostics);
             }
         }

@@ -4,6 +4,8 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.AnnotatedConstruct;
 import javax.lang.model.element.Element;
@@ -37,15 +39,16 @@ public final class Nullness {
     }
 
     /**
-     * Returns whether a component has any library's {@code @Nullable}. Use it for diagnostics only: the annotation may be
-     * invisible in class files.
+     * Returns the names of a record's members that have any library's {@code @Nullable}. Use it for diagnostics only: the
+     * annotation may be invisible in class files.
      */
-    public static boolean hasAnyNullable(TypeElement record, String component) {
+    public static Set<String> nullableMembers(TypeElement record) {
         // Depending on its targets, the annotation lands on the component, field, accessor or constructor parameter.
         return Stream.concat(record.getRecordComponents().stream(), record.getEnclosedElements().stream())
                 .flatMap(member -> declarations(record, member))
-                .filter(element -> element.getSimpleName().contentEquals(component))
-                .anyMatch(element -> isNullable(element) || isNullableType(element.asType()));
+                .filter(element -> isNullable(element) || isNullableType(element.asType()))
+                .map(element -> element.getSimpleName().toString())
+                .collect(Collectors.toSet());
     }
 
     private static Stream<? extends Element> declarations(TypeElement record, Element member) {
