@@ -1,6 +1,7 @@
 package dev.wirecord.net.sasl;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
@@ -74,6 +75,16 @@ final class Logins {
                         .scramCredential(formatter.generateCredential(password, ITERATIONS));
             }
         });
+    }
+
+    /** Returns one user whose SCRAM keys are derived once, with the lowest iteration count that clients accept. */
+    static SaslUsers storedUser(String mechanism, String user, String password) throws Exception {
+        var keys = new ScramFormatter(ScramMechanism.forMechanismName(mechanism))
+                .generateCredential(password, SaltedPassword.MIN_ITERATIONS);
+        ScramCredential credential =
+                ScramCredential.of(keys.salt(), keys.storedKey(), keys.serverKey(), keys.iterations());
+        return SaslUsers.fromScramCredentials(
+                (name, anyMechanism) -> name.equals(user) ? Optional.of(credential) : Optional.empty());
     }
 
     static SaslClient client(String mechanism, String user, String password) throws SaslException {

@@ -111,9 +111,12 @@ class PasswordLoginTest {
     @CsvSource({"PLAIN, 0", "SCRAM-SHA-256, 0", "SCRAM-SHA-256, 1", "SCRAM-SHA-256, 2", "SCRAM-SHA-256, 3"})
     @Tag("slow")
     void aSpoiltMessageEndsTheLogin(String mechanism, int message) throws Exception {
+        // Only message 0 has the user name. For the others, deriving the same keys in each login would test nothing
+        // new.
+        SaslUsers accounts = message == 0 ? users : Logins.storedUser(mechanism, "alice", "alice's secret");
         for (boolean isCut : new boolean[] {true, false}) {
             int position = 0;
-            while (isRefused(mechanism, new Damage(message, position, isCut))) {
+            while (isRefused(mechanism, accounts, new Damage(message, position, isCut))) {
                 position++;
             }
             assertTrue(position > 15, "tried " + position);
@@ -121,9 +124,9 @@ class PasswordLoginTest {
     }
 
     /** Returns false when the message is too short to be damaged there. */
-    private boolean isRefused(String mechanism, Damage damage) throws SaslException {
+    private static boolean isRefused(String mechanism, SaslUsers accounts, Damage damage) throws SaslException {
         SaslClient client = Logins.client(mechanism, "alice", "alice's secret");
-        SaslServer server = users.newServer(mechanism);
+        SaslServer server = accounts.newServer(mechanism);
         try {
             Logins.run(client, server, damage);
         } catch (SaslException e) {
