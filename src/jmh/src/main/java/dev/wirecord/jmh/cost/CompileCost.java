@@ -41,7 +41,8 @@ final class CompileCost {
         return best;
     }
 
-    private double compile(int count) throws IOException {
+    /** Compiles that many schemas once, and returns the seconds. */
+    double compile(int count) throws IOException {
         Path work = Files.createTempDirectory("wirecord-cost");
         try {
             copy(count, work.resolve("schemas"));

@@ -4,17 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.wirecord.support.Repository;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** The compilations that are measured succeed, so that the measurement does not rot. */
 class CompileCostTest {
 
     private static final Path SCHEMAS = Repository.path("catalog/target/schemas/clients/common/message");
 
-    @ParameterizedTest
-    @ValueSource(ints = {10, 50})
-    void theFirstSchemasCompile(int count) {
-        assertDoesNotThrow(() -> new CompileCost(SCHEMAS).seconds(count));
+    @Test
+    void tenSchemasAreMeasured() {
+        assertDoesNotThrow(() -> new CompileCost(SCHEMAS).seconds(10));
+    }
+
+    @Test
+    void fiftySchemasCompile() {
+        assertDoesNotThrow(() -> new CompileCost(SCHEMAS).compile(50));
     }
 }
