@@ -25,6 +25,13 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
 
     private static final char[] PASSWORD = "changeit".toCharArray();
 
+    /** Speeds up keytool and each load of the key store, whose key derivations have 10,000 iterations by default. */
+    private static final List<String> FAST_KEYTOOL = List.of(
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.macIterationCount=1");
+
     static TestKey create(Path folder) throws Exception {
         return create(folder, "EC", "ip:127.0.0.1");
     }
@@ -37,6 +44,7 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
         List<String> command = new ArrayList<>(List.of(options.split(" ")));
         command.add(0, keytool.toString());
         command.add(store.toString());
+        command.addAll(FAST_KEYTOOL);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         assertEquals(0, process.waitFor(), output);

@@ -16,6 +16,12 @@ record KeyStores(Path directory) {
 
     static final String PASSWORD = "test-only";
 
+    /** Set to 1, because every client loads two stores, and the default of 10,000 iterations would dominate the tests. */
+    private static final List<String> ITERATION_COUNTS = List.of(
+            "keystore.pkcs12.keyPbeIterationCount",
+            "keystore.pkcs12.certPbeIterationCount",
+            "keystore.pkcs12.macIterationCount");
+
     /** The gateway and its tenants. */
     static final KeyStores SHARED;
 
@@ -39,8 +45,10 @@ record KeyStores(Path directory) {
                     "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -alias key -ext san=ip:127.0.0.1 -dname CN="
                             + name + " -storepass " + PASSWORD;
             command.addAll(List.of(options.split(" ")));
+            ITERATION_COUNTS.forEach(property -> command.add("-J-D" + property + "=1"));
             running.add(new ProcessBuilder(command).start());
         }
+        ITERATION_COUNTS.forEach(property -> System.setProperty(property, "1"));
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         for (int i = 0; i < names.length; i++) {
