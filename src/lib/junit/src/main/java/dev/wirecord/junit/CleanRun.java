@@ -22,12 +22,12 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     private final FaultSweep sweep;
     private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
     private volatile @Nullable RequestRecorder recorder;
-    private volatile long records = Plan.NEVER_QUIET;
+    private volatile Baseline baseline = Baseline.UNKNOWN;
     private volatile Plan plan = Plan.EMPTY;
     private volatile boolean isSelected;
 
     CleanRun(String name, FaultSweep sweep) {
-        super(Duration.ofMillis(sweep.quietMillis()), true);
+        super(Duration.ofMillis(sweep.quietMillis()), Baseline.UNKNOWN);
         this.name = name;
         this.sweep = sweep;
     }
@@ -86,9 +86,7 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isEmpty()) {
-            mock().map(SweptMock::activity)
-                    .filter(activity -> activity.awaitQuiet(activity.maxWait()))
-                    .ifPresent(activity -> records = activity.records());
+            mock().ifPresent(swept -> baseline = swept.activity().awaitBaseline());
         }
     }
 
@@ -96,7 +94,7 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     void onEnd(ExtensionContext context) {
         RequestRecorder finished = recorder;
         recorder = null;
-        plan = finished == null ? Plan.EMPTY : finished.plan(sweep, records);
+        plan = finished == null ? Plan.EMPTY : finished.plan(sweep, baseline);
         if (plan.faults().isEmpty() && context.getExecutionException().isEmpty()) {
             throw new AssertionError(nothingToSweep(context));
         }

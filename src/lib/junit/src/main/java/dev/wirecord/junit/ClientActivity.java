@@ -1,9 +1,12 @@
 package dev.wirecord.junit;
 
 import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.EndTxnRequest;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.OffsetCommitRequest;
+import dev.wirecord.kafka.ShareAcknowledgeRequest;
 import dev.wirecord.kafka.ShareFetchResponse;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.ObservedResponse;
@@ -24,12 +27,16 @@ import org.jspecify.annotations.Nullable;
 final class ClientActivity {
 
     /** With the default quiet period, this exceeds the longest retry backoff plus reconnect backoff of the Java clients. */
-    private static final int QUIET_PERIODS_FOR_RETRY = 6;
+    private static final int QUIET_PERIODS_IF_UNFINISHED = 6;
 
     /** Bounds a wait for clients that never stop working. */
     private static final int MAX_QUIET_PERIODS = 10;
 
     private static final long POLL_MILLIS = 10;
+
+    /** The requests with which a consumer finishes the records that it has received. */
+    private static final Set<Class<?>> COMMITS =
+            Set.of(OffsetCommitRequest.class, EndTxnRequest.class, ShareAcknowledgeRequest.class);
 
     private final MockProbe probe;
     private final long quietNanos;
@@ -41,13 +48,16 @@ final class ClientActivity {
 
     private @Nullable Class<?> faultyApi;
     private boolean isReacting;
+    private boolean commitsPromptly;
+    private boolean hasUncommittedRecords;
     private long firedNanos;
     private long lastNanos = System.nanoTime();
     private int inFlight;
     private long written;
     private long delivered;
 
-    ClientActivity(MockProbe probe, Duration quiet) {
+    ClientActivity(MockProbe probe, Duration quiet, Baseline baseline) {
+        this.commitsPromptly = baseline.commitsPromptly();
         this.probe = probe;
         this.quietNanos = TimeUnit.NANOSECONDS.convert(quiet);
         this.writtenAtStart = probe.writtenRecords();
@@ -84,6 +94,8 @@ final class ClientActivity {
         }
         long records = response.body().map(ClientActivity::recordsIn).orElse(0L);
         delivered += records;
+        boolean isCommit = COMMITS.contains(api) && !hasFailed && (isWork || isRetry);
+        hasUncommittedRecords = records > 0 || (hasUncommittedRecords && !isCommit);
         if (isWork) {
             inFlight--;
         }
@@ -130,6 +142,14 @@ final class ClientActivity {
         return probe.writtenRecords() - writtenAtStart + delivered;
     }
 
+    /** Waits for the clients at the end of a clean run, and returns what they did. */
+    Baseline awaitBaseline() {
+        boolean isQuiet = awaitQuiet(maxWait());
+        synchronized (this) {
+            return new Baseline(isQuiet, commitsPromptly, records());
+        }
+    }
+
     /** Returns the usual limit of a wait. */
     Duration maxWait() {
         return Duration.ofNanos(quietNanos).multipliedBy(MAX_QUIET_PERIODS);
@@ -151,6 +171,7 @@ final class ClientActivity {
                                 && (!isReacting || hasElapsed(maxWait(), now - firedNanos)))) {
                     isReacting = false;
                     awaitingRetry.clear();
+                    commitsPromptly &= !(isQuiet && hasUncommittedRecords);
                     return isQuiet;
                 }
             }
@@ -179,6 +200,7 @@ final class ClientActivity {
             // The clients are closed, unless the fault has closed their only connection.
             return awaitingRetry.isEmpty() || quietPeriods >= 1;
         }
-        return inFlight == 0 && quietPeriods >= (awaitingRetry.isEmpty() ? 1 : QUIET_PERIODS_FOR_RETRY);
+        boolean isUnfinished = !awaitingRetry.isEmpty() || (commitsPromptly && hasUncommittedRecords);
+        return inFlight == 0 && quietPeriods >= (isUnfinished ? QUIET_PERIODS_IF_UNFINISHED : 1);
     }
 }

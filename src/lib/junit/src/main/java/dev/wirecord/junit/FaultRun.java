@@ -14,15 +14,15 @@ final class FaultRun extends SweepRun
 
     private final Fault fault;
     private final FaultRule rule;
-    private final long cleanRecords;
+    private final Baseline baseline;
     private final Summary summary;
     private volatile boolean hasReportedError;
 
-    FaultRun(Fault fault, FaultSweep sweep, long cleanRecords, Summary summary) {
-        super(Duration.ofMillis(sweep.quietMillis()), cleanRecords != Plan.NEVER_QUIET);
+    FaultRun(Fault fault, FaultSweep sweep, Baseline baseline, Summary summary) {
+        super(Duration.ofMillis(sweep.quietMillis()), baseline);
         this.fault = fault;
         this.rule = new FaultRule(fault, Duration.ofMillis(sweep.outageMillis()));
-        this.cleanRecords = cleanRecords;
+        this.baseline = baseline;
         this.summary = summary;
     }
 
@@ -40,14 +40,14 @@ final class FaultRun extends SweepRun
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (mock().isEmpty()
-                || cleanRecords == Plan.NEVER_QUIET
+                || !baseline.becomesQuiet()
                 || context.getExecutionException().isPresent()) {
             return;
         }
         ClientActivity activity = mock().orElseThrow().activity();
         long seen = activity.records();
         activity.awaitQuiet(activity.maxWait());
-        if (rule.hasFired() && !hasReportedError && activity.records() > Math.max(seen, cleanRecords)) {
+        if (rule.hasFired() && !hasReportedError && activity.records() > Math.max(seen, baseline.records())) {
             throw new AssertionError(fault.name()
                     + "\nThe test ended before the clients had reacted to the fault: afterwards, records were written or"
                     + " delivered again. Call kafka.verify() before asserting on the application's state, so that the"

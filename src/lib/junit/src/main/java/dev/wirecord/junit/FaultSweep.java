@@ -64,7 +64,7 @@ public @interface FaultSweep {
 
     /**
      * Returns for how many milliseconds the clients must be quiet before the test reads the mock. While a failed request has not
-     * been retried, the sweep waits six times as long. Raise it for an application with slow processing or a long backoff.
+     * been retried, or a consumer has yet to commit, the sweep waits six times as long. Raise it for an application with slow processing or a long backoff.
      */
     long quietMillis() default 500;
 }

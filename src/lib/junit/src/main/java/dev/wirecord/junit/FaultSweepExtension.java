@@ -67,7 +67,7 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
                 plan);
         context.getStore(ExtensionContext.Namespace.create(Summary.class)).put(Summary.class, summary);
         return Stream.concat(
-                plan.faults().stream().map(fault -> new FaultRun(fault, sweep, plan.records(), summary)),
+                plan.faults().stream().map(fault -> new FaultRun(fault, sweep, plan.baseline(), summary)),
                 plan.leftOut() == 0 ? Stream.empty() : Stream.of(new LeftOut(plan)));
     }
 

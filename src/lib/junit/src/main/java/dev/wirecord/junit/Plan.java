@@ -25,21 +25,18 @@ import java.util.stream.Stream;
  * @param leftOut the number of the others
  * @param reason names the others, and why they are left out
  * @param pairs the number of pairs of API and fault kind among all faults
- * @param records the number of records that the clean run wrote or delivered, or {@link #NEVER_QUIET}
+ * @param baseline how the clients behaved in the clean run
  */
-record Plan(List<Fault> faults, int leftOut, String reason, int pairs, long records) {
+record Plan(List<Fault> faults, int leftOut, String reason, int pairs, Baseline baseline) {
 
-    /** The clients of the clean run did not stop working, so its number of records depends on timing. */
-    static final long NEVER_QUIET = -1;
-
-    static final Plan EMPTY = new Plan(List.of(), 0, "", 0, 0);
+    static final Plan EMPTY = new Plan(List.of(), 0, "", 0, Baseline.UNKNOWN);
 
     /**
      * Chooses at most {@code maxRuns} faults. Every pair of API and fault kind gets a run before any gets another.
      *
      * @param withoutReplica leader moves that the cluster cannot perform
      */
-    static Plan of(List<Fault> possible, List<Fault> withoutReplica, int maxRuns, long records) {
+    static Plan of(List<Fault> possible, List<Fault> withoutReplica, int maxRuns, Baseline baseline) {
         List<Fault> byPreference = possible.stream()
                 .sorted(Comparator.comparing((Fault fault) -> FaultTable.rank(fault.selector()))
                         .thenComparing(Fault::kind))
@@ -66,7 +63,7 @@ record Plan(List<Fault> faults, int leftOut, String reason, int pairs, long reco
                         .map(Fault::pair)
                         .distinct()
                         .count(),
-                records);
+                baseline);
     }
 
     /** Groups faults by their pair, and takes from the groups in turn. */

@@ -21,6 +21,8 @@ final class PlanFile {
 
     private static final String SEPARATOR = "\t";
 
+    private static final int HEADER_LINES = 6;
+
     private final Path file;
     private final ClassLoader loader;
 
@@ -40,7 +42,9 @@ final class PlanFile {
                 String.valueOf(plan.leftOut()),
                 plan.reason(),
                 String.valueOf(plan.pairs()),
-                String.valueOf(plan.records())));
+                String.valueOf(plan.baseline().becomesQuiet()),
+                String.valueOf(plan.baseline().commitsPromptly()),
+                String.valueOf(plan.baseline().records())));
         for (Fault fault : plan.faults()) {
             lines.add(String.join(
                     SEPARATOR,
@@ -63,17 +67,17 @@ final class PlanFile {
         try {
             List<String> lines = Files.readAllLines(file);
             List<Fault> faults = new ArrayList<>();
-            for (String line : lines.subList(4, lines.size())) {
+            for (String line : lines.subList(HEADER_LINES, lines.size())) {
                 String[] fields = line.split(SEPARATOR, -1);
                 Selector<?> selector = FaultTable.named(Class.forName(fields[1], false, loader), fields[2]);
                 faults.add(new Fault(FaultKind.valueOf(fields[0]), selector, Integer.parseInt(fields[3])));
             }
+            Baseline baseline = new Baseline(
+                    Boolean.parseBoolean(lines.get(3)),
+                    Boolean.parseBoolean(lines.get(4)),
+                    Long.parseLong(lines.get(5)));
             return new Plan(
-                    faults,
-                    Integer.parseInt(lines.get(0)),
-                    lines.get(1),
-                    Integer.parseInt(lines.get(2)),
-                    Long.parseLong(lines.get(3)));
+                    faults, Integer.parseInt(lines.get(0)), lines.get(1), Integer.parseInt(lines.get(2)), baseline);
         } catch (IOException | ClassNotFoundException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new ExtensionConfigurationException(
                     "Cannot rerun a single invocation without the faults of an earlier sweep in " + file

@@ -129,7 +129,7 @@ final class RequestRecorder {
     }
 
     /** Returns the plan for the requests so far. */
-    synchronized Plan plan(FaultSweep sweep, long records) {
+    synchronized Plan plan(FaultSweep sweep, Baseline baseline) {
         List<Fault> possible = new ArrayList<>();
         List<Fault> withoutReplica = new ArrayList<>();
         for (Call call : calls) {
@@ -143,6 +143,6 @@ final class RequestRecorder {
                 }
             }
         }
-        return Plan.of(possible, withoutReplica, sweep.maxRuns(), records);
+        return Plan.of(possible, withoutReplica, sweep.maxRuns(), baseline);
     }
 }

@@ -24,13 +24,13 @@ abstract class SweepRun
                 TestWatcher {
 
     private final Duration quiet;
-    private final boolean becomesQuiet;
+    private final Baseline baseline;
     private volatile boolean usesInjectedMock;
     private volatile @Nullable SweptMock mock;
 
-    SweepRun(Duration quiet, boolean becomesQuiet) {
+    SweepRun(Duration quiet, Baseline baseline) {
         this.quiet = quiet;
-        this.becomesQuiet = becomesQuiet;
+        this.baseline = baseline;
     }
 
     /** Prepares the mock, before the test can use it. */
@@ -85,7 +85,7 @@ abstract class SweepRun
 
     private void attach(MockBroker kafka, boolean isShared) {
         mock().ifPresent(replaced -> replaced.probe().detach());
-        SweptMock swept = new SweptMock(kafka, isShared, quiet, becomesQuiet);
+        SweptMock swept = new SweptMock(kafka, isShared, quiet, baseline);
         swept.probe().attach(swept);
         mock = swept;
         onAttach(swept);

@@ -29,15 +29,14 @@ final class SweptMock implements MockObserver {
      * Creates the view of a mock.
      *
      * @param isShared whether the mock and its clients outlive the run
-     * @param becomesQuiet false if the clients are known to work without pause
      */
-    SweptMock(MockBroker kafka, boolean isShared, Duration quiet, boolean becomesQuiet) {
+    SweptMock(MockBroker kafka, boolean isShared, Duration quiet, Baseline baseline) {
         this.kafka = kafka;
         this.isShared = isShared;
         this.probe = MockProbes.of(kafka);
-        this.activity = new ClientActivity(probe, quiet);
+        this.activity = new ClientActivity(probe, quiet, baseline);
 
-        this.remainingWait = becomesQuiet ? activity.maxWait() : Duration.ZERO;
+        this.remainingWait = baseline.becomesQuiet() ? activity.maxWait() : Duration.ZERO;
     }
 
     MockBroker kafka() {

@@ -56,7 +56,7 @@ class ClientActivityTest {
     @Test
     @Timeout(60)
     void clientsThatNeverPauseEndTheWaitAtItsLimit() {
-        ClientActivity activity = new ClientActivity(new BusyProbe(), Duration.ofMillis(20));
+        ClientActivity activity = new ClientActivity(new BusyProbe(), Duration.ofMillis(20), Baseline.UNKNOWN);
         assertFalse(activity.awaitQuiet(activity.maxWait()));
 
         long start = System.nanoTime();

@@ -31,7 +31,7 @@ class PlanTest {
         List<Fault> all = faults(PRODUCE, 10_000);
         all.addAll(faults(COMMIT, 1));
 
-        Plan plan = Plan.of(all, List.of(), 13, 0);
+        Plan plan = Plan.of(all, List.of(), 13, Baseline.UNKNOWN);
 
         assertEquals(13, plan.faults().size());
         assertEquals(all.size() - 13, plan.leftOut());
@@ -48,7 +48,7 @@ class PlanTest {
         int pairs = combinations(all).size();
 
         for (int cap = 1; cap <= all.size(); cap++) {
-            Plan plan = Plan.of(all, List.of(), cap, 0);
+            Plan plan = Plan.of(all, List.of(), cap, Baseline.UNKNOWN);
             assertEquals(cap, plan.faults().size());
             assertEquals(Math.min(cap, pairs), combinations(plan.faults()).size());
             assertEquals(pairs, plan.pairs());
@@ -65,7 +65,7 @@ class PlanTest {
     void theCapSpreadsOverTheCallsOfAnApi() {
         List<Fault> all = faults(FaultTable.named(CreateTopicsRequest.class, "CreateTopics"), 101);
 
-        Plan plan = Plan.of(all, List.of(), 5, 0);
+        Plan plan = Plan.of(all, List.of(), 5, Baseline.UNKNOWN);
 
         assertEquals(
                 List.of(1, 26, 51, 76, 101),
@@ -75,14 +75,17 @@ class PlanTest {
                 plan.reason());
         assertEquals(
                 List.of(1, 51),
-                Plan.of(all, List.of(), 2, 0).faults().stream().map(Fault::call).toList());
+                Plan.of(all, List.of(), 2, Baseline.UNKNOWN).faults().stream()
+                        .map(Fault::call)
+                        .toList());
     }
 
     @Test
     void belowTheCapEveryFaultRunsOnce() {
         for (int calls = 1; calls < 20; calls++) {
             List<Fault> all = faults(PRODUCE, calls);
-            assertEquals(new Plan(all, 0, "", 8, 7), Plan.of(all, List.of(), all.size(), 7));
+            assertEquals(
+                    new Plan(all, 0, "", 8, Baseline.UNKNOWN), Plan.of(all, List.of(), all.size(), Baseline.UNKNOWN));
         }
     }
 

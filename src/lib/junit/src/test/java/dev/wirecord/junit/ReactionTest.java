@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -91,6 +92,7 @@ class ReactionTest {
         private final List<String> handled = new CopyOnWriteArrayList<>();
         private final CountDownLatch isHandled = new CountDownLatch(1);
 
+        private Duration workAfterInvoice = Duration.ZERO;
         private AutoCloseable listener = () -> {};
 
         @AfterEach
@@ -105,6 +107,9 @@ class ReactionTest {
                 handled.add(order);
                 kafka.topic("invoices").add(order);
                 isHandled.countDown();
+                new CompletableFuture<>()
+                        .completeOnTimeout("done", workAfterInvoice.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
             });
         }
 
@@ -112,6 +117,13 @@ class ReactionTest {
         void awaitsRecords(MockBroker kafka, TestInfo run) {
             start(kafka, run);
             assertEquals(1, kafka.topic("invoices").await(1, TIMEOUT).size());
+        }
+
+        @FaultSweep(quietMillis = 1500)
+        @Execution(ExecutionMode.CONCURRENT)
+        void commitsAfterTheQuietPeriod(MockBroker kafka, TestInfo run) {
+            workAfterInvoice = Duration.ofSeconds(2);
+            awaitsRecords(kafka, run);
         }
 
         @Swept
@@ -193,7 +205,7 @@ class ReactionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"awaitsRecords", "pollsRecords", "verifiesFirst"})
+    @ValueSource(strings = {"awaitsRecords", "commitsAfterTheQuietPeriod", "pollsRecords", "verifiesFirst"})
     void aFaultAfterTheAwaitedEffectIsSeen(String application) {
         assertEquals(Set.of(FENCED), failed(application), sweep::toString);
         assertEquals(
