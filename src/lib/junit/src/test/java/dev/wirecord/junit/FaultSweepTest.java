@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -70,6 +71,17 @@ class FaultSweepTest {
         @FaultSweep(maxRuns = 1, quietMillis = 1)
         void test(MockBroker kafka) throws InterruptedException {
             new SweptMethods().capped(kafka);
+        }
+    }
+
+    static class Strict {
+
+        @RegisterExtension
+        static final MockBrokerExtension MOCK = new MockBrokerExtension(builder -> builder.strict(true));
+
+        @FaultSweep(outageMillis = 1, quietMillis = 1)
+        void test(MockBroker kafka, TestInfo run) throws InterruptedException {
+            new SweptMethods().stopsAFollower(kafka, run);
         }
     }
 
@@ -256,9 +268,9 @@ class FaultSweepTest {
 
     @Test
     void aLeaderDoesNotMoveToAStoppedBroker() {
-        Sweep sweep = sweep("stopsAFollower");
-
-        assertEquals(List.of(WARM_UP, CLEAN, LEADER_MOVE), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        for (Sweep sweep : List.of(sweep("stopsAFollower"), Sweep.of(Strict.class))) {
+            assertEquals(List.of(WARM_UP, CLEAN, LEADER_MOVE), sweep.names(Status.SUCCESSFUL), sweep::toString);
+        }
     }
 
     @Test

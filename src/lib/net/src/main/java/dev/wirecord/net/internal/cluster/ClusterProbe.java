@@ -3,7 +3,6 @@ package dev.wirecord.net.internal.cluster;
 import dev.wirecord.net.internal.dispatch.Instrumentation;
 import dev.wirecord.net.internal.probe.MockObserver;
 import dev.wirecord.net.internal.probe.MockProbe;
-import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.topic.Partition;
@@ -18,19 +17,15 @@ import java.util.UUID;
 public final class ClusterProbe implements MockProbe {
 
     private final Instrumentation instrumentation;
-    private final Cluster cluster;
+
     private final Topics topics;
     private final Connections connections;
     private final ClusterLock lock;
 
-    public ClusterProbe(
-            Instrumentation instrumentation,
-            Cluster cluster,
-            Topics topics,
-            Connections connections,
-            ClusterLock lock) {
+    public ClusterProbe(Instrumentation instrumentation, Topics topics, Connections connections, ClusterLock lock) {
+
         this.instrumentation = instrumentation;
-        this.cluster = cluster;
+
         this.topics = topics;
         this.connections = connections;
         this.lock = lock;
@@ -73,12 +68,12 @@ public final class ClusterProbe implements MockProbe {
     public List<Integer> inSyncFollowers(String topic, int partition) {
         return lock.call(() -> topics.find(topic)
                 .flatMap(found -> found.partition(partition))
-                .map(this::inSyncFollowers)
+                .map(ClusterProbe::inSyncFollowers)
                 .orElse(List.of()));
     }
 
-    private List<Integer> inSyncFollowers(Partition partition) {
-        return cluster.running(partition.replicas()).stream()
+    private static List<Integer> inSyncFollowers(Partition partition) {
+        return partition.replication().inSync().stream()
                 .filter(replica -> replica != partition.leader().broker())
                 .toList();
     }
