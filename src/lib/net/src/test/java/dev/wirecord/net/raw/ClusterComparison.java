@@ -49,6 +49,8 @@ public final class ClusterComparison {
             comparison.compareAndRun(ClusterScenario::afterStopping3);
             clusters.start(2);
             comparison.compareAndRun(ClusterScenario::afterStarting2);
+            // Now there are leaders, followers, lagging replicas, offline partitions and hidden records.
+            comparison.topics.compareOlderVersions();
             clusters.start(3);
             comparison.compareAndRun(ClusterScenario::afterStarting3);
         }

@@ -11,6 +11,7 @@ import dev.wirecord.net.clients.Await;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,16 +176,15 @@ final class ClusterPair implements Closeable {
             throws Exception {
         ObjectNode ofMock = mock.send(broker, api, version, request);
         assertFalse(ofMock.has("connection"), () -> "the mock closed the connection after " + api.name + " " + request);
-        ObjectNode ofKafka = real.await(
-                broker,
-                api,
-                version,
-                request,
-                response -> isFinal.test(response)
-                        || Responses.differences(api, response, ofMock).isEmpty());
+        List<String> differences = new ArrayList<>();
+        ObjectNode ofKafka = real.await(broker, api, version, request, response -> {
+            differences.clear();
+            differences.addAll(Responses.differences(api, response, ofMock));
+            return differences.isEmpty() || isFinal.test(response);
+        });
         assertEquals(
                 List.of(),
-                Responses.differences(api, ofKafka, ofMock),
+                differences,
                 () -> "%s v%d to broker %d of %s: %s%nKafka: %s%nmock: %s%n"
                         .formatted(api.name, version, broker, running, request, ofKafka, ofMock));
     }

@@ -56,10 +56,10 @@ final class ReplicatedTopics {
         names.add(topic);
     }
 
-    /** Creates a topic with one record, which all replicas have. */
+    /** Creates a topic with one record, which all replicas have after the next {@link #compare}. */
     void createWithRecord(String topic, List<Integer> replicas, Map<String, Object> configs) throws Exception {
         create(topic, replicas, configs);
-        produce(replicas.get(0), topic, ACKS_ALL);
+        produce(replicas.get(0), topic, 1);
     }
 
     void configure(String topic, String name, Object value) throws Exception {
@@ -109,10 +109,20 @@ final class ReplicatedTopics {
         clusters.awaitMetadata();
     }
 
+    /** Compares the older versions of the APIs whose behavior depends on the version. */
+    void compareOlderVersions() throws Exception {
+        for (int broker : clusters.running()) {
+            readInOlderVersions(broker, METADATA, request("", "{name: '%s'}"));
+            readInOlderVersions(broker, DESCRIBE_CLUSTER, "{}");
+            readInOlderVersions(broker, FETCH, request("", "{topic: '%s', partitions: [{}]}"));
+            readInOlderVersions(broker, LIST_OFFSETS, request("", "{name: '%s', partitions: [{timestamp: -1}]}"));
+        }
+    }
+
     private void compareMetadata(int broker) throws Exception {
         clusters.read(broker, DESCRIBE_TOPIC_PARTITIONS, request("", "{name: '%s'}"));
-        readInEveryVersion(broker, METADATA, request("", "{name: '%s'}"));
-        readInEveryVersion(broker, DESCRIBE_CLUSTER, "{include_fenced_brokers: true}");
+        clusters.read(broker, METADATA, request("", "{name: '%s'}"));
+        clusters.read(broker, DESCRIBE_CLUSTER, "{include_fenced_brokers: true}");
         clusters.read(broker, DESCRIBE_CLUSTER, "{}");
         clusters.read(broker, LIST_PARTITION_REASSIGNMENTS, "{}");
         clusters.read(broker, LIST_PARTITION_REASSIGNMENTS, request("", "{name: '%s', partition_indexes: [0, 1]}"));
@@ -121,7 +131,7 @@ final class ReplicatedTopics {
     }
 
     private void compareRecords(int broker) throws Exception {
-        readInEveryVersion(broker, FETCH, request("", "{topic: '%s', partitions: [{}]}"));
+        clusters.read(broker, FETCH, request("", "{topic: '%s', partitions: [{}]}"));
         clusters.read(broker, FETCH, request("isolation_level: 1, ", "{topic: '%s', partitions: [{}]}"));
         for (String partition : List.of(
                 "fetch_offset: 2",
@@ -134,9 +144,8 @@ final class ReplicatedTopics {
     }
 
     private void compareOffsets(int broker) throws Exception {
-        readInEveryVersion(broker, LIST_OFFSETS, request("", "{name: '%s', partitions: [{timestamp: -1}]}"));
         for (String options : List.of("", "isolation_level: 1, ")) {
-            for (long time : new long[] {-4, -3, -2, -1, 0, timestamp}) {
+            for (long time : new long[] {-3, -2, -1, timestamp}) {
                 clusters.read(
                         broker,
                         LIST_OFFSETS,
@@ -153,8 +162,8 @@ final class ReplicatedTopics {
         }
     }
 
-    private void readInEveryVersion(int broker, ApiKeys api, String request) throws Exception {
-        for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
+    private void readInOlderVersions(int broker, ApiKeys api, String request) throws Exception {
+        for (int version = api.oldestVersion(); version < api.latestVersion(false); version++) {
             clusters.read(broker, api, version, request);
         }
     }

@@ -50,7 +50,8 @@ final class ReplicationScenarios {
         public void beforeStopping() throws Exception {
             topics.createWithRecord("hidden", List.of(1, 2), Map.of(MIN_ISR, 2));
             topics.create("deleted", List.of(1, 2), Map.of(MIN_ISR, 2));
-            topics.createWithRecord("min-isr-capped", List.of(1, 2), Map.of(MIN_ISR, 3));
+            topics.create("min-isr-capped", List.of(1, 2), Map.of(MIN_ISR, 3));
+            topics.produce(1, "min-isr-capped", ACKS_ALL);
             topics.createWithRecord("min-isr-lowered", List.of(1, 2), Map.of(MIN_ISR, 2));
             topics.createWithRecord("min-isr-raised", List.of(1, 2), Map.of());
             topics.createWithRecord("stale-watermark", List.of(3, 1, 2), Map.of(MIN_ISR, 3));
