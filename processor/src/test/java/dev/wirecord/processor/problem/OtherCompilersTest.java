@@ -1,5 +1,6 @@
 package dev.wirecord.processor.problem;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -7,10 +8,13 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.wirecord.processor.fixture.OtherJdk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import javax.tools.StandardJavaFileManager;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -21,6 +25,11 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Tag("slow")
 class OtherCompilersTest {
+
+    /** Shared, because creating one scans the JDK's module image, which takes far longer than a compilation. */
+    @AutoClose
+    private static final StandardJavaFileManager ECLIPSE_FILES =
+            new EclipseCompiler().getStandardFileManager(null, Locale.ROOT, UTF_8);
 
     @TestFactory
     Stream<DynamicTest> aLaterJavac() {
@@ -53,6 +62,8 @@ class OtherCompilersTest {
                         lines.folder().id(),
                         () -> assertEquals(
                                 String.join("\n", lines.expected()),
-                                String.join("\n", lines.ours(lines.folder().given(new EclipseCompiler()))))));
+                                String.join(
+                                        "\n",
+                                        lines.ours(lines.folder().given(new EclipseCompiler(), ECLIPSE_FILES))))));
     }
 }

@@ -61,8 +61,24 @@ record ProblemFolder(Path path) {
     /** What a compiler says, sorted. Its output goes to a folder that is thrown away. */
     List<String> given(JavaCompiler compiler) {
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        Path output = temporaryFolder();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(diagnostics, Locale.ROOT, UTF_8)) {
+            return given(compiler, files, diagnostics);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Compiles with a shared file manager, unless the folder has an option that could change its state. */
+    List<String> given(JavaCompiler compiler, StandardJavaFileManager shared) {
+        boolean canShare =
+                options().stream().allMatch(option -> option.startsWith("-A") || option.startsWith("-Xlint"));
+        return canShare ? given(compiler, shared, new DiagnosticCollector<>()) : given(compiler);
+    }
+
+    private List<String> given(
+            JavaCompiler compiler, StandardJavaFileManager files, DiagnosticCollector<JavaFileObject> diagnostics) {
+        Path output = temporaryFolder();
+        try {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             files.setLocationFromPaths(StandardLocation.SOURCE_OUTPUT, List.of(output));
             files.setLocation(StandardLocation.CLASS_PATH, Compilations.classPathWithJspecify());
