@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Returns the probe of a {@code MockBroker}, which has no public method for it. */
 public final class MockProbes {
 
-    private static volatile @Nullable Function<Object, MockProbe> accessor;
+    // Needs no synchronization: class initialization writes it before any mock exists (JLS 12.4.2).
+    private static @Nullable Function<Object, MockProbe> accessor;
 
     private MockProbes() {}
 
