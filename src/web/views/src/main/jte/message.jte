@@ -41,7 +41,7 @@
 <h3 class="hidden" id="${id}-fields">Object tree</h3>
 <div class="tree code" role="tree" id="${id}-tree" aria-labelledby="${id}-fields" tabindex="-1">
 @for(var row : message.tree())
-<div role="treeitem" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></div>
+<div role="treeitem" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
 @endfor
 </div>
 @if(!message.schema().isEmpty())

@@ -378,7 +378,7 @@
       if (rows.length < 2 || this.cells.some((cell) => selection.containsNode(cell))) {
         return;
       }
-      const texts = rows.map((row) => Array.from(row.children, (column) => column.textContent));
+      const texts = rows.map((row) => Array.from(row.querySelectorAll(".name, .cells > *"), (column) => column.textContent));
       const widths = texts[0].map((unused, column) => Math.max(...texts.map((text) => text[column].length)));
       const lines = texts.map((text) => text.map((column, i) => column.padEnd(widths[i])).join("  ").trimEnd());
       event.clipboardData.setData("text/plain", lines.join("\n") + "\n");
@@ -451,11 +451,52 @@
     show();
   }
 
+  const LONG_WORD = /(\S{14,})/;
+  const WORD_START = /(?<=\p{Ll})(?=\p{Lu})|(?<=[_.,\]])(?=\p{L})|(?<=\p{L},)/u;
+  // Where a name or path can be longer than a line in any window.
+  const CRAMPED = "h1, .path, .places";
+
+  /** Lets names such as CurrentLeaderEpoch or NOT_COORDINATOR wrap between their words, which CSS alone cannot. */
+  function wrapNames(root) {
+    (NARROW.matches ? [root] : root.querySelectorAll(CRAMPED)).forEach(addBreakPoints);
+  }
+
+  function addBreakPoints(root) {
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    const texts = [];
+    while (walker.nextNode()) {
+      const text = walker.currentNode;
+      if (LONG_WORD.test(text.data) && WORD_START.test(text.data)
+          && !text.parentElement.closest(".identifier, .grid, form, noscript, pre, svg")) {
+        texts.push(text);
+      }
+    }
+    for (const text of texts) {
+      const parts = document.createDocumentFragment();
+      text.data.split(LONG_WORD).forEach((part, i) => parts.append(i % 2 === 0 ? part : identifier(part)));
+      text.replaceWith(parts);
+    }
+  }
+
+  function identifier(name) {
+    const element = document.createElement("span");
+    element.className = "identifier";
+    name.split(WORD_START).forEach((word, i) => element.append(i === 0 ? "" : document.createElement("wbr"), word));
+    return element;
+  }
+
   theme();
   search();
   comparison();
   const link = (root) => root.querySelectorAll(".message").forEach((section) => new Message(section));
   link(document);
+  // A page that embeds the explainer keeps its own text as it is.
+  const wrapAllNames = () => document.querySelectorAll(".bar + main, .message").forEach(wrapNames);
+  wrapAllNames();
+  NARROW.addEventListener("change", wrapAllNames);
   // Explanations that come into the page later.
-  document.addEventListener("explained", (event) => link(event.target));
+  document.addEventListener("explained", (event) => {
+    link(event.target);
+    wrapNames(event.target);
+  });
 })();
