@@ -5,11 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.text.BytesForm;
+import dev.wirecord.explorer.input.text.WholeFrames;
 import java.util.Optional;
 
 /**
  * Parses byte literals from source code and debuggers: number lists and escaped strings in C, Rust, Go, Java, Python
- * and JavaScript, with surrounding names, types, calls and comments.
+ * and JavaScript, and Erlang and Elixir binaries, with surrounding names, types, calls and comments.
  */
 public final class LiteralForm implements BytesForm {
 
@@ -19,6 +20,26 @@ public final class LiteralForm implements BytesForm {
         if (!mayBeOne(text)) {
             return Optional.empty();
         }
+        Optional<GivenBytes> literal;
+        try {
+            literal = parse(text);
+        } catch (InputException e) {
+            return Optional.of(hexFrames(text).orElseThrow(() -> e));
+        }
+        return literal.map(found ->
+                WholeFrames.fill(found.bytes()) ? found : hexFrames(text).orElse(found));
+    }
+
+    /** Reads hex whose separators have another meaning in a literal, such as {@code [00-0e]} or {@code "\x00 \x0e"}. */
+    private static Optional<GivenBytes> hexFrames(String text) {
+        try {
+            return new HexForm().read(text).filter(found -> WholeFrames.fill(found.bytes()));
+        } catch (InputException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<GivenBytes> parse(String text) {
         try {
             return new LiteralReader(text).read();
         } catch (InputException e) {

@@ -30,9 +30,6 @@ final class LiteralReader {
             "data",
             "buffer");
 
-    /** Operators whose result would have to be computed. */
-    private static final String OPERATORS = "*&+|/%~-?";
-
     private static final String PUNCTUATION = ",;=:*&<>+.!@|/?\\%-~";
 
     /** As many numbers in brackets are bytes, whatever else is on the line, such as the time of a log. */
@@ -53,6 +50,8 @@ final class LiteralReader {
     /** Has the first variable that is concatenated with the literals. */
     private final NumberList concatenated;
 
+    private final int lastBinaryEnd;
+
     private int at;
     private String form = "";
     private String language = "";
@@ -69,12 +68,13 @@ final class LiteralReader {
 
     private boolean isForeign;
 
-    /** Whether numbers outside of brackets are a time, as in the line of a log. */
-    private boolean hasTime;
+    /** Whether numbers outside of brackets may be a log's timestamp or a shell's prompt. */
+    private boolean hasLogPrefix;
 
     LiteralReader(String text) {
         this.text = text;
         this.concatenated = new NumberList(text);
+        this.lastBinaryEnd = text.lastIndexOf(BinaryLiteral.CLOSE);
     }
 
     /** The bytes; nothing when the text is something else. */
@@ -93,7 +93,7 @@ final class LiteralReader {
                 return Optional.empty();
             }
             value(loose);
-        } else if (loose.count() > 0 && (!hasTime || size < SURELY_BYTES)) {
+        } else if (loose.count() > 0 && (!hasLogPrefix || size < SURELY_BYTES)) {
             return Optional.empty();
         }
         if (isForeign) {
@@ -108,14 +108,13 @@ final class LiteralReader {
         while (!isForeign && at < text.length()) {
             char c = text.charAt(at);
             char next = at + 1 < text.length() ? text.charAt(at + 1) : 0;
-            boolean isDirective = c == '#' && (next == '[' || next == '!' || text.startsWith("#define", at));
-            int behind = isDirective ? at + 1 : Letters.behindComment(text, at);
+            int behind = skipIgnored(c, next);
             if (behind > at) {
                 at = behind;
             } else if (c == closing) {
                 at++;
                 return true;
-            } else if (Letters.isDigit(c) || (c == '-' && Letters.isDigit(next))) {
+            } else if (Letters.isDigit(c) || (c == '-' && isSign())) {
                 number(closing, numbers);
             } else if (Letters.isOfWord(c)) {
                 word(closing, numbers);
@@ -123,15 +122,18 @@ final class LiteralReader {
                 string(numbers, closing);
             } else if (c == '<' && text.startsWith("<Buffer", at)) {
                 buffer();
+            } else if (c == '<' && isBinary(closing)) {
+                binary();
             } else if (c == '[' || c == '(' || c == '{') {
                 open(c, numbers);
             } else if (text.startsWith("...", at) || c == '\u2026') {
-                boolean isBehindString = !pieces.isEmpty() && text.charAt(at - 1) == '"';
+                boolean isBehindString =
+                        !pieces.isEmpty() && (text.charAt(at - 1) == '"' || text.startsWith("<> ", at - 3));
                 leftOut(numbers.count() > 0 || isBehindString);
             } else if (Letters.isSpace(c) || PUNCTUATION.indexOf(c) >= 0) {
                 isForeign |= c == ';' && closing != 0 && numbers.count() > 0;
                 boolean isShift = (c == '<' || c == '>') && next == c;
-                if (isShift || OPERATORS.indexOf(c) >= 0) {
+                if (isShift || SourceWords.isOperator(text, at)) {
                     numbers.addUnknown(at, at + (isShift ? 2 : 1));
                 }
                 at++;
@@ -140,6 +142,45 @@ final class LiteralReader {
             }
         }
         return closing == 0;
+    }
+
+    /** Returns the index after a comment, a directive's sign or a process id; the current index if none starts there. */
+    private int skipIgnored(char c, char next) {
+        if (c == '#' && (next == '[' || next == '!' || text.startsWith("#define", at))) {
+            return at + 1;
+        }
+        if (text.startsWith("-- ", at) && SourceWords.before(text, at) == ',') {
+            int lineEnd = text.indexOf('\n', at);
+            return lineEnd < 0 ? text.length() : lineEnd;
+        }
+        int afterId = SourceWords.skipProcessId(text, at);
+        return afterId > at ? afterId : Letters.behindComment(text, at);
+    }
+
+    /** Tells the start of a binary from a shift in a list, and from a C++ stream operator. */
+    private boolean isBinary(char closing) {
+        if (!text.startsWith(BinaryLiteral.OPEN, at) || at > lastBinaryEnd) {
+            return false;
+        }
+        char before = SourceWords.before(text, at);
+        boolean followsOperand = Letters.isOfWord(before) || before == ')';
+        return !followsOperand || (closing == 0 && !text.startsWith("<< ", at));
+    }
+
+    private void binary() {
+        BinaryLiteral binary = new BinaryLiteral(text, at);
+        byte[] bytes = binary.bytes();
+        String letters = lettersOf(bytes);
+        boolean isEncoded =
+                text.startsWith("<<\"", at) && (isBase64 || isHex(letters) || Base64Form.looksLikeIt(letters));
+        at = binary.end();
+        declared = NONE;
+        hasLogPrefix = true;
+        if (isEncoded) {
+            plain(bytes, true);
+        } else {
+            add("an Erlang or Elixir binary", bytes);
+        }
     }
 
     private void leftOut(boolean isOfValue) {
@@ -204,7 +245,7 @@ final class LiteralReader {
         if (isLength) {
             requireLength(integer(start, at), pieces.get(pieces.size() - 1).bytes().length, start);
         } else {
-            hasTime |= text.startsWith(":", at) && isBeforeDigit(at + 1);
+            hasLogPrefix |= text.startsWith(":", at) && isBeforeDigit(at + 1);
             int end = at;
             for (int left = repeats(); left > 0; left--) {
                 numbers.add(start, end);
@@ -239,6 +280,12 @@ final class LiteralReader {
         return number.single();
     }
 
+    /** Tells a minus sign from the dash in {@code 0x00-0x0e}. */
+    private boolean isSign() {
+        return isBeforeDigit(at + 1)
+                && !(at > 0 && Letters.isOfWord(text.charAt(at - 1)) && text.startsWith("0x", at + 1));
+    }
+
     private boolean isBeforeDigit(int index) {
         return index < text.length() && Letters.isDigit(text.charAt(index));
     }
@@ -256,12 +303,18 @@ final class LiteralReader {
             isForeign |= !group(')', around);
             return;
         }
+        if (opening == '(' && !isAfterWord) {
+            at = SourceWords.skipLispFunction(text, at);
+        }
         int known = pieces.size();
         NumberList numbers = new NumberList(text);
         boolean isClosed = group(opening == '[' ? ']' : opening == '(' ? ')' : '}', numbers);
         if (isForeign || numbers.count() == 0) {
             isForeign |= !isClosed;
-            around.addUnknown(numbers);
+            boolean isCast = opening == '(' && SourceWords.isBeforeNumber(text, at);
+            if (!isCast) {
+                around.addUnknown(numbers);
+            }
             return;
         }
         if (!isClosed) {

@@ -118,12 +118,15 @@ final class NumberList {
     /** Throws an {@link InputException} at the first name or operator, if there is one. */
     void requireKnown() {
         if (unknown != NOWHERE) {
-            throw InputException.at(
-                    text,
-                    unknown,
-                    "\"" + text.substring(unknown, unknownEnd)
-                            + "\" cannot be evaluated. Replace the expression with its value.");
+            throw notConstant(text, unknown, unknownEnd);
         }
+    }
+
+    static InputException notConstant(String text, int from, int to) {
+        return InputException.at(
+                text,
+                from,
+                "\"" + text.substring(from, to) + "\" cannot be evaluated. Replace the expression with its value.");
     }
 
     private static int firstOf(int known, int at) {
@@ -188,6 +191,11 @@ final class NumberList {
 
     private boolean mayBeHex() {
         return notHex == NOWHERE && (oneDigit == NOWHERE || hasLetters);
+    }
+
+    /** Returns the bytes of a list whose numbers are decimal unless they cannot be. */
+    byte[] decimalBytes() {
+        return notDecimal == NOWHERE ? decimal.toArray() : bytes();
     }
 
     /**

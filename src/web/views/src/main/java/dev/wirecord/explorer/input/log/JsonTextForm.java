@@ -6,6 +6,7 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.Piece;
 import dev.wirecord.explorer.input.text.BytesForm;
+import dev.wirecord.explorer.input.text.WholeFrames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

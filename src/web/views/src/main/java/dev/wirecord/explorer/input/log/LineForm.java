@@ -5,6 +5,7 @@ import dev.wirecord.explorer.input.Piece;
 import dev.wirecord.explorer.input.text.ByteList;
 import dev.wirecord.explorer.input.text.BytesForm;
 import dev.wirecord.explorer.input.text.Letters;
+import dev.wirecord.explorer.input.text.WholeFrames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,19 +1,19 @@
-package dev.wirecord.explorer.input.log;
+package dev.wirecord.explorer.input.text;
 
 import dev.wirecord.io.BigEndian;
 
 /** Checks the size prefixes to determine whether bytes consist only of complete frames. */
-final class WholeFrames {
+public final class WholeFrames {
 
     private WholeFrames() {}
 
     /** Whether frames fill the bytes to their end. */
-    static boolean fill(byte[] bytes) {
+    public static boolean fill(byte[] bytes) {
         return fill(bytes, 0);
     }
 
     /** Whether frames fill the bytes from an index on. */
-    static boolean fill(byte[] bytes, int from) {
+    public static boolean fill(byte[] bytes, int from) {
         int at = from;
         while (at <= bytes.length - 2 * Integer.BYTES) {
             int size = BigEndian.getInt(bytes, at);
