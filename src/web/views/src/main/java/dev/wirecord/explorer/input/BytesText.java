@@ -2,6 +2,7 @@ package dev.wirecord.explorer.input;
 
 import dev.wirecord.explorer.input.dump.DumpForm;
 import dev.wirecord.explorer.input.dump.GridForm;
+import dev.wirecord.explorer.input.dump.HexylForm;
 import dev.wirecord.explorer.input.dump.MemoryForm;
 import dev.wirecord.explorer.input.dump.StreamForm;
 import dev.wirecord.explorer.input.literal.Base64Form;
@@ -21,7 +22,13 @@ public final class BytesText {
 
     /** Forms with a sign of their own: what has it, and a mistake, is nothing else. */
     private static final List<BytesForm> SIGNED = List.of(
-            new GridForm(), new MemoryForm(), new DumpForm(), new StreamForm(), new LiteralForm(), new LineForm());
+            new GridForm(),
+            new MemoryForm(),
+            new HexylForm(),
+            new DumpForm(),
+            new StreamForm(),
+            new LiteralForm(),
+            new LineForm());
 
     /** Forms of digits and letters alone: what is no whole one may be another. */
     private static final List<BytesForm> PLAIN = List.of(new HexForm(), new Base64Form());
@@ -43,7 +50,7 @@ public final class BytesText {
      * @throws InputException when it has none
      */
     static GivenBytes plain(String given) {
-        String text = TextLines.withLineFeeds(given);
+        String text = TextLines.normalize(given);
         InputException furthest = null;
         for (BytesForm form : PLAIN) {
             try {
@@ -60,7 +67,7 @@ public final class BytesText {
 
     /** The bytes of a text that has the sign of a form. */
     static Optional<GivenBytes> signed(String given) {
-        String text = TextLines.withLineFeeds(given);
+        String text = TextLines.normalize(given);
         for (BytesForm form : SIGNED) {
             Optional<GivenBytes> found = form.read(text);
             if (found.isPresent()) {

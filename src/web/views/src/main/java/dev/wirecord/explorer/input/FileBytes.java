@@ -27,7 +27,7 @@ final class FileBytes {
         if (SavedText.beginning(content).isEmpty()) {
             return GivenBytes.raw(content);
         }
-        String text = TextLines.withLineFeeds(SavedText.ofDump(content));
+        String text = TextLines.normalize(SavedText.ofDump(content));
         Optional<GivenBytes> signed = forms.apply(text);
         if (signed.isPresent()) {
             return signed.get();

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input;
 import dev.wirecord.explorer.input.dump.DumpForm;
 import dev.wirecord.explorer.input.dump.GridForm;
 import dev.wirecord.explorer.input.literal.HexForm;
+import dev.wirecord.explorer.input.text.TextLines;
 import java.nio.charset.StandardCharsets;
 
 /** Reads hex digits and hex dumps only. Kept for released programs; {@link BytesText} reads more forms. */
@@ -15,7 +16,8 @@ public final class HexText {
      *
      * @throws InputException if the text is neither
      */
-    public static byte[] parse(String text) {
+    public static byte[] parse(String given) {
+        String text = TextLines.normalize(given);
         return new GridForm()
                 .read(text)
                 .or(() -> new DumpForm().read(text))

@@ -70,7 +70,7 @@ public final class InputReader {
     }
 
     private Optional<GivenBytes> log(String given) {
-        String text = TextLines.withLineFeeds(given);
+        String text = TextLines.normalize(given);
         for (BytesForm log : logs) {
             Optional<GivenBytes> found = log.read(text);
             if (found.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input;
 
+import dev.wirecord.explorer.input.text.TerminalColors;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -22,6 +23,7 @@ public final class SavedText {
     /** Fewer bytes with a zero beside each letter are numbers rather than text. */
     private static final int SHORTEST_UNMARKED = 16;
 
+    private static final byte ESCAPE = 0x1b;
     private static final char REPLACEMENT = '\ufffd';
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
@@ -109,8 +111,10 @@ public final class SavedText {
         String text = ofDump(Arrays.copyOf(bytes, length));
         long ascii =
                 text.chars().filter(c -> c < 0x7f || Character.isSpaceChar(c)).count();
-        boolean isText =
-                hasNoControls(text) && (4 * ascii >= 3L * text.length() || isUtf8(Arrays.copyOf(bytes, length)));
+        // Raw bytes may look like an escape sequence and nothing else.
+        boolean isText = (bytes.length == 0 || bytes[0] != ESCAPE || !text.isEmpty())
+                && hasNoControls(text)
+                && (4 * ascii >= 3L * text.length() || isUtf8(Arrays.copyOf(bytes, length)));
         return isText ? Optional.of(text) : Optional.empty();
     }
 
@@ -124,13 +128,12 @@ public final class SavedText {
 
     /**
      * The text of a dump, which may have letters of any encoding beside its digits: bytes that are no UTF-8 are taken for
-     * Windows-1252.
+     * Windows-1252. Terminal colors are removed.
      */
     static String ofDump(byte[] bytes) {
         Encoding encoding = Encoding.of(bytes);
-        return encoding.charset().equals(StandardCharsets.UTF_8) && !isUtf8(bytes)
-                ? new Encoding(WINDOWS_1252, encoding.mark()).decode(bytes)
-                : encoding.decode(bytes);
+        boolean isLegacy = encoding.charset().equals(StandardCharsets.UTF_8) && !isUtf8(bytes);
+        return TerminalColors.strip((isLegacy ? new Encoding(WINDOWS_1252, encoding.mark()) : encoding).decode(bytes));
     }
 
     private static void requireWellFormed(byte[] bytes, Encoding encoding) {

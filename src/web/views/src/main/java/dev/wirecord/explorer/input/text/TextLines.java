@@ -73,8 +73,9 @@ public final class TextLines {
         return at;
     }
 
-    /** Replaces each CR that is not part of CRLF with LF, keeping all positions. */
-    public static String withLineFeeds(String text) {
+    /** Removes terminal colors, and replaces each CR that is not part of CRLF with LF. */
+    public static String normalize(String given) {
+        String text = TerminalColors.strip(given);
         if (text.indexOf('\r') < 0) {
             return text;
         }
