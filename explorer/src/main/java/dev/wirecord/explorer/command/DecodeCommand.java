@@ -28,6 +28,7 @@ import dev.wirecord.schema.MessageType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -110,8 +111,9 @@ public final class DecodeCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--sized requires --prefixed");
         }
         GivenBytes given = input.read(registry);
-        Recognition found = message.explain(registry, LongMessages.whole(registry, TopicMessages.none()), given)
-                .next();
+        Iterator<Recognition> frames =
+                message.explain(registry, LongMessages.whole(registry, TopicMessages.none()), given);
+        Recognition found = frames.next();
         PrintWriter err = spec.commandLine().getErr();
         if (!found.isSound() || found.isGuess()) {
             String failure = found.isSound() || found.tree() == null
@@ -130,8 +132,22 @@ public final class DecodeCommand implements Callable<Integer> {
             found.advice().forEach(err::println);
         }
         sayWhatIsLeftOut(tree, isData ? tree.root().size() : given.bytes().length, err);
+        warnAboutNextFrame(frames, err);
         spec.commandLine().getOut().println(JsonTexts.print(toJson(tree)));
         return ExitCodes.SOUND;
+    }
+
+    /** Reports a faulty response after the request. Only the first frame is decoded, so the exit code stays 0. */
+    private static void warnAboutNextFrame(Iterator<Recognition> frames, PrintWriter err) {
+        if (frames.hasNext()) {
+            Recognition next = frames.next();
+            boolean isResponse = next.tree() != null
+                    && next.tree().schema() != null
+                    && next.tree().schema().type() == MessageType.RESPONSE;
+            if (isResponse && (!next.isSound() || next.isGuess())) {
+                next.advice().forEach(advice -> err.println("next frame: " + advice));
+            }
+        }
     }
 
     private JsonNode toJson(MessageTree tree) {

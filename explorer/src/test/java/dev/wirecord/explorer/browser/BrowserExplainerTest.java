@@ -112,6 +112,18 @@ class BrowserExplainerTest {
         for (String text : List.of(response, HEARTBEAT + HEARTBEAT + response, PACKET, LOGGED, "no bytes", "")) {
             add(text, false);
         }
+        // Too short, without the header's tag section, little-endian, without a size, and with a wrong correlation id.
+        for (String faulty : List.of(
+                "00000007 0000002a 00 0102",
+                "0000000b 0000002a 01020304 001b 00",
+                "0c000000 0000002a 00 01020304 001b 00",
+                "0000002a 00 01020304 001b 00",
+                "0000000c 0000002b 00 01020304 001b 00")) {
+            add(HEARTBEAT + faulty, false);
+        }
+        add("{ok,<<0,0,0,14,18:16,0:16,7:32,4:16,\"test\">>}", false);
+        add("\033[1;32m" + HEARTBEAT + "\033[0m", false);
+        add("|00000000| 00 00 00 06 00 00 00 07 | 00 00                   |00000000|00      |", false);
         // Kafka 4 no longer has this version.
         addRequest(SmallestMessage.request(OlderKafka.registry(), 1, 0));
         addRequest("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -88,6 +88,19 @@ class ExplainTest {
     }
 
     @Test
+    void aMalformedResponseStaysTheResponseToItsRequest() {
+        explain("00000017 000c 0000 00000007 0003617070 000167 00000001 00016d 00000005 00000007 00");
+
+        assertEquals(
+                "HeartbeatResponse v0, response header v0, 9 bytes on the wire",
+                browser.visibleTexts(".title").get(1));
+        assertTrue(
+                browser.visibleTexts("[role=status]")
+                        .contains(
+                                "The response to Heartbeat v0 (correlation id 7) is too short: it ends before the end of errorCode."));
+    }
+
+    @Test
     void whatIsNoHexIsSaidBesideTheBox() {
         explain("00 00 zz");
 

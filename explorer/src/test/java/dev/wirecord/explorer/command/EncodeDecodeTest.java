@@ -292,4 +292,13 @@ class EncodeDecodeTest {
             assertThrows(SocketTimeoutException.class, broker::accept);
         }
     }
+
+    @Test
+    void decodeReportsAMalformedResponseAfterTheRequest() {
+        String pair = "00000017 000c 0000 00000007 0003617070 000167 00000001 00016d 00000005 00000007 00";
+
+        String err = Run.withInput(pair, "decode").expect(0).err();
+
+        assertTrue(err.contains("next frame: The response to Heartbeat v0 (correlation id 7) is too short"), err);
+    }
 }

@@ -47,9 +47,6 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
 
     /** What may help, without what is said in the words of the command's options. */
     private static List<String> advice(Recognition found) {
-        if (found.tree() != null && !found.isSound()) {
-            return List.of();
-        }
         return found.isGuess() ? found.advice().subList(0, 1) : found.advice();
     }
 }

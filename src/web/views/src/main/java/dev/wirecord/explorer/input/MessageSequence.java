@@ -1,18 +1,13 @@
 package dev.wirecord.explorer.input;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.Conversation;
-import dev.wirecord.conversation.Exchange;
-import dev.wirecord.conversation.RequestId;
-import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.detect.ByteChannel;
 import dev.wirecord.explorer.input.detect.CutRequest;
 import dev.wirecord.explorer.input.detect.ResponseFinder;
+import dev.wirecord.explorer.input.detect.ResponseMatcher;
+import dev.wirecord.explorer.input.detect.ResponseType;
 import dev.wirecord.explorer.older.OlderKafka;
 import dev.wirecord.io.BigEndian;
 import java.nio.ByteBuffer;
@@ -27,7 +22,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Explains consecutive frames while they are valid. A response is identified by its request if that is in the input.
+ * Explains consecutive frames. A response, valid or not, is identified by its request if that is in the input.
  * Explained frames are not retained, because there may be many.
  */
 public final class MessageSequence implements Iterator<Recognition> {
@@ -52,7 +47,7 @@ public final class MessageSequence implements Iterator<Recognition> {
     /** What is left of each side, the one first whose next frame was over first. */
     private final Queue<ByteChannel> channels = new PriorityQueue<>(Comparator.comparingInt(ByteChannel::order));
 
-    private final Map<Integer, Conversation> conversations = new HashMap<>();
+    private final Map<Integer, ResponseMatcher> matchers = new HashMap<>();
     private final ResponseFinder responses;
 
     /** Explains what was given by the messages of a registry. */
@@ -95,110 +90,84 @@ public final class MessageSequence implements Iterator<Recognition> {
 
     private Recognition next(ByteChannel channel) {
         byte[] frame = channel.frame();
-        Optional<Recognition> known = frame(channel, frame);
-        if (known.isPresent()) {
+        if (channel.answered().isPresent()) {
             channel.skip(frame.length);
-            return known.get();
+            return new ResponseType(registry, explainers, channel.answered().get()).recognize(frame);
         }
-        if (findsBeginning(channel)) {
-            return new Recognition(
+        ResponseMatcher matcher =
+                matchers.computeIfAbsent(channel.connection(), any -> new ResponseMatcher(registry, explainers));
+        Optional<CodecRegistry> older = OlderKafka.withRequest(registry, frame, 0);
+        MessageTree request =
+                explainers.of(older.orElse(registry), frame.length).request(ByteBuffer.wrap(frame));
+        Optional<Recognition> response = matcher.byCorrelationId(channel, frame, request);
+        if (response.isPresent()) {
+            return response.get();
+        }
+        if (request.isSound()) {
+            matcher.addRequest(frame, request);
+            channel.skip(frame.length);
+            return new Recognition("a request frame", request, older.isPresent() ? List.of(OLDER) : List.of());
+        }
+        return matcher.withoutSizePrefix(channel)
+                .or(() -> unmatched(channel, frame, matcher))
+                .orElseGet(() -> unframed(channel, matcher, request));
+    }
+
+    /** Identifies a frame that is not a valid request and has no pending correlation id. */
+    private Optional<Recognition> unmatched(ByteChannel channel, byte[] frame, ResponseMatcher matcher) {
+        boolean isFramed = frame.length > Integer.BYTES && BigEndian.getInt(frame, 0) == frame.length - Integer.BYTES;
+        if (!isFramed) {
+            return Optional.empty();
+        }
+        Optional<ForeignBytes> foreign = ForeignBytes.of(frame);
+        if (foreign.isPresent()) {
+            channel.skip(frame.length);
+            return foreign.map(found -> new Recognition(found.name(), null, List.of(found.advice())));
+        }
+        Optional<Recognition> inferred = responses.find(frame, explainers);
+        boolean isIdentified = inferred.filter(found -> !found.isGuess()).isPresent();
+        Optional<Recognition> matched = matcher.withWrongCorrelationId(channel, frame, isIdentified);
+        if (matched.isPresent()) {
+            return matched;
+        }
+        inferred.ifPresent(any -> channel.skip(frame.length));
+        return inferred;
+    }
+
+    /** Explains the bytes up to the next packet that starts a message, or else all remaining bytes. */
+    private Recognition unframed(ByteChannel channel, ResponseMatcher matcher, MessageTree asRequest) {
+        int start = channel.position();
+        if (findsBeginning(channel, matcher)) {
+            byte[] skipped = channel.since(start);
+            // The end of a message often has zeros, which would match correlation id 0.
+            boolean hasSize =
+                    skipped.length > Integer.BYTES && BigEndian.getInt(skipped, 0) > skipped.length - Integer.BYTES;
+            Optional<Recognition> truncated = hasSize ? matcher.unframed(skipped, asRequest) : Optional.empty();
+            return truncated.orElseGet(() -> new Recognition(
                     "the end of a message",
                     null,
-                    List.of("Its beginning is missing, as when a dump starts in mid-connection."));
+                    List.of("Its beginning is missing, as when a dump starts in mid-connection.")));
         }
-        // What is behind bytes that are no frame cannot be told.
         byte[] rest = channel.rest();
         channel.skip(rest.length);
-        return unframed(rest);
+        return matcher.unframed(rest, asRequest).orElseGet(() -> unframed(rest));
     }
 
     /**
      * Goes to the next piece that begins with a sound request or an answer to one, as most packets do that begin a message. Without one
      * the channel stays where it is.
      */
-    private boolean findsBeginning(ByteChannel channel) {
+    private boolean findsBeginning(ByteChannel channel, ResponseMatcher matcher) {
         int before = channel.position();
         for (int tries = 0; tries < MAX_PIECES && channel.skipPiece(); tries++) {
             byte[] frame = channel.frame();
             MessageTree request = explainers.of(registry, frame.length).request(ByteBuffer.wrap(frame));
-            if (request.isSound() || isAnswer(channel, frame)) {
+            if (request.isSound() || (frame.length >= 2 * Integer.BYTES && matcher.hasPendingId(channel))) {
                 return true;
             }
         }
         channel.goTo(before);
         return false;
-    }
-
-    private boolean isAnswer(ByteChannel channel, byte[] frame) {
-        Conversation conversation = requireNonNull(conversations.get(channel.connection()));
-        try {
-            conversation.response(ByteBuffer.wrap(frame));
-            return true;
-        } catch (MalformedMessageException e) {
-            return false;
-        }
-    }
-
-    /** What a frame is, if it is sound. */
-    private Optional<Recognition> frame(ByteChannel channel, byte[] frame) {
-        ByteBuffer bytes = ByteBuffer.wrap(frame);
-        if (channel.answered().isPresent()) {
-            return Optional.of(response(channel.answered().get(), bytes));
-        }
-        Conversation conversation = conversations.computeIfAbsent(channel.connection(), any -> new Conversation());
-        Optional<CodecRegistry> older = OlderKafka.withRequest(registry, frame, 0);
-        MessageTree request =
-                explainers.of(older.orElse(registry), frame.length).request(bytes);
-        if (request.isSound()) {
-            conversation.request(bytes);
-            return Optional.of(said("a request frame", request, older.isPresent()));
-        }
-        Optional<Recognition> answer = answer(conversation, bytes);
-        if (answer.isPresent()) {
-            return answer;
-        }
-        Optional<ForeignBytes> foreign = ForeignBytes.of(frame);
-        if (foreign.isEmpty()) {
-            return responses.find(frame, explainers);
-        }
-        boolean isFramed = frame.length > Integer.BYTES && BigEndian.getInt(frame, 0) == frame.length - Integer.BYTES;
-        return foreign.filter(any -> isFramed)
-                .map(found -> new Recognition(found.name(), null, List.of(found.advice())));
-    }
-
-    private static Recognition said(String name, MessageTree tree, boolean isOlder) {
-        return new Recognition(name, tree, isOlder ? List.of(OLDER) : List.of());
-    }
-
-    /** The answer to a request that came before. */
-    private Optional<Recognition> answer(Conversation conversation, ByteBuffer frame) {
-        if (conversation.pending() == 0) {
-            return Optional.empty();
-        }
-        Exchange exchange;
-        try {
-            exchange = conversation.response(frame);
-        } catch (MalformedMessageException e) {
-            return Optional.empty();
-        }
-        if (exchange.isToken()) {
-            return Optional.empty();
-        }
-        Recognition response = response(exchange.id(), frame);
-        if (!response.isSound()) {
-            return Optional.empty();
-        }
-        conversation.answer(exchange, frame);
-        return Optional.of(response);
-    }
-
-    private Recognition response(RequestId request, ByteBuffer frame) {
-        Optional<CodecRegistry> older = OlderKafka.with(registry, request.apiKey(), request.apiVersion());
-        CodecRegistry known = older.orElse(registry);
-        MessageTree tree =
-                explainers.of(known, frame.remaining()).response(frame, request.apiKey(), request.apiVersion());
-        String name = known.api(request.apiKey()).map(Api::name).orElseThrow();
-        return said("a response frame of " + name + " v" + tree.version(), tree, older.isPresent());
     }
 
     private Recognition unframed(byte[] bytes) {

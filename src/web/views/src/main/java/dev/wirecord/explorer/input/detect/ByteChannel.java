@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input.detect;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.explorer.input.Piece;
 import dev.wirecord.explorer.input.text.ByteList;
+import dev.wirecord.io.BigEndian;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -86,11 +87,21 @@ public final class ByteChannel {
         if (there < SIZE_PREFIX) {
             return all.length;
         }
-        int size = (all[position] & 0xff) << 24
-                | (all[position + 1] & 0xff) << 16
-                | (all[position + 2] & 0xff) << 8
-                | (all[position + 3] & 0xff);
+        int size = intAt(0);
         return size < 0 || size > there - SIZE_PREFIX ? all.length : position + SIZE_PREFIX + size;
+    }
+
+    /** Returns the int32 at an offset from the current position. */
+    int intAt(int offset) {
+        return BigEndian.getInt(all(), position + offset);
+    }
+
+    byte[] peek(int offset, int length) {
+        return Arrays.copyOfRange(all(), position + offset, position + offset + length);
+    }
+
+    int remaining() {
+        return all().length - position;
     }
 
     /** The next frame. */
@@ -112,6 +123,11 @@ public final class ByteChannel {
             }
         }
         return false;
+    }
+
+    /** Returns the bytes from an earlier position to the current one. */
+    public byte[] since(int earlier) {
+        return Arrays.copyOfRange(all(), earlier, position);
     }
 
     public int position() {

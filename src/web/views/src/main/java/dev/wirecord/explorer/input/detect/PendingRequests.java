@@ -1,0 +1,97 @@
+package dev.wirecord.explorer.input.detect;
+
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.explain.MessageNode;
+import dev.wirecord.explain.MessageTree;
+import dev.wirecord.io.BigEndian;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+
+/** The requests of one connection that have no response yet. */
+final class PendingRequests {
+
+    /** Limits the work for one frame. Clients have five requests in flight by default. */
+    private static final int MAX_CANDIDATES = 16;
+
+    /** A request. Two with equal headers are still two requests, so this is not a record. */
+    static final class Request {
+
+        final RequestId id;
+        final String clientId;
+
+        private Request(RequestId id, String clientId) {
+            this.id = id;
+            this.clientId = clientId;
+        }
+    }
+
+    private final Map<Integer, Queue<Request>> byCorrelationId = new HashMap<>();
+    private final Set<Request> awaitingResponse = new LinkedHashSet<>();
+
+    /** Returns the client id of a request; empty if it is null, or if the header is malformed. */
+    static String clientId(MessageTree request) {
+        return request.header().stream()
+                .flatMap(header -> header.children().stream())
+                .map(MessageNode::value)
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Registers a valid request, unless it is a Produce request with acks=0, which gets no response. */
+    void add(byte[] frame, MessageTree tree) {
+        RequestId id =
+                new RequestId(BigEndian.getShort(frame, 4), BigEndian.getShort(frame, 6), BigEndian.getInt(frame, 8));
+        boolean hasNoAcks = id.apiKey() == 0
+                && tree.body()
+                        .flatMap(body -> body.child("Acks"))
+                        .filter(acks -> acks.value() instanceof Short value && value == 0)
+                        .isPresent();
+        if (hasNoAcks) {
+            return;
+        }
+        Request request = new Request(id, clientId(tree));
+        byCorrelationId
+                .computeIfAbsent(id.correlationId(), any -> new ArrayDeque<>())
+                .add(request);
+        awaitingResponse.add(request);
+    }
+
+    /** Returns the oldest request with a correlation id. */
+    Optional<Request> find(int correlationId) {
+        return Optional.ofNullable(byCorrelationId.get(correlationId)).map(Queue::peek);
+    }
+
+    /** Returns the oldest requests that a response with a wrong correlation id may belong to. */
+    List<Request> candidates() {
+        List<Request> oldest = new ArrayList<>();
+        for (Request request : awaitingResponse) {
+            if (oldest.size() == MAX_CANDIDATES) {
+                break;
+            }
+            oldest.add(request);
+        }
+        return oldest;
+    }
+
+    /** Removes a request from the candidates. A later response with its correlation id still finds it. */
+    void removeCandidate(Request request) {
+        awaitingResponse.remove(request);
+    }
+
+    void remove(Request request) {
+        removeCandidate(request);
+        Queue<Request> sameId = byCorrelationId.get(request.id.correlationId());
+        if (sameId != null && sameId.remove(request) && sameId.isEmpty()) {
+            byCorrelationId.remove(request.id.correlationId());
+        }
+    }
+}
