@@ -44,7 +44,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 @if(!page.errors().isEmpty())
 <ul class="found" aria-label="Errors and their first occurrence">
 @for(var error : page.errors())
-<li><a href="#${error.first()}">${error.name()}</a> ${error.count() == 1 ? "once, at " : page.count(error.count()) + " times, first at "}${error.since()}</li>
+<li><a href="#${error.first()}">${error.name()}</a> ${error.count() == 1 ? "once, at " : page.count(error.count()) + " times, first at "}${page.rows().get(error.first() - 1).clock()}</li>
 @endfor
 </ul>
 @endif
@@ -54,7 +54,7 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 <a href="#${bar.first()}" tabindex="-1"><title>${bar.text()}</title><rect class="room" x="${bar.place() * 10}" y="0" width="10" height="100"></rect><rect x="${bar.place() * 10 + 1}" y="${100 - bar.height()}" width="8" height="${bar.height()}"></rect><rect class="bad" x="${bar.place() * 10 + 1}" y="${100 - bar.wrong()}" width="8" height="${bar.wrong()}"></rect></a>
 @endfor
 </svg>
-<p class="ends quiet" aria-hidden="true"><span>+0.000</span><span>requests over time</span><span>+${page.length()}</span></p>
+<p class="axis quiet" aria-hidden="true">@for(var label : overview.axis())<span>${label}</span>@endfor</p>
 @endif
 <details class="connections">
 <summary>${page.connections().size() == 1 ? "1 connection" : page.count(page.connections().size()) + " connections"}</summary>
@@ -114,13 +114,13 @@ ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traff
 <input type="search" id="words" aria-label="Search the list" placeholder="Search" autocomplete="off" spellcheck="false" aria-keyshortcuts="/">
 <p id="left" role="status"></p>
 </form>
-<p class="heads" aria-hidden="true"><span>#</span><span>Time</span><span>Clock</span><span>Client</span><span>Broker</span><span>API</span><span>Bytes</span><span>Latency</span><span>Topics, groups, errors</span></p>
+<p class="heads" aria-hidden="true"><span>#</span><span>Time</span><span>Client</span><span>Broker</span><span>API</span><span>Bytes</span><span>Latency</span><span>Topics, groups, errors</span></p>
 <div class="exchanges" id="exchanges">
 <%-- Spaces are inside of the columns, where they cost no nodes of their own. --%>
 @for(var rows : page.groups())
 <ol>
 @for(var row : rows)
-!{var labels = overview.of(row);}<li id="${row.number()}" class="row ${row.styles()}${labels.isUndecoded() ? " undecoded" : ""}" data-frames="${row.frames()}" data-keys="${labels.keys()}"><a href="#${row.number()}" tabindex="-1"><span class="at">${row.number()} </span><span class="after">${row.since()} </span><span class="clock">${row.clock()} </span><span class="client"><span class="lane k${row.connection() % 8}">${row.connection()}</span> ${row.client()} @if(!row.clientId().isEmpty())<i>${row.clientId()} </i>@endif</span><span class="broker">${labels.broker()} </span><span class="api"><b>${row.api()}</b> ${row.version()} @if(row.inFlight() > 1)<small>${row.inFlight()} in flight</small> @endif</span><span class="sizes">${row.sizes()} </span><span class="latency l${row.latencyLevel()}">${row.latency()}</span><span class="notes"> @if(!labels.names().isEmpty())<span class="names">${labels.names()} </span>@endif@if(row.hasRemark())<span class="errors">@for(var error : row.errors())<b>${error}</b> @endfor${row.outcome().text()} </span>@endif@if(!labels.remarks().isEmpty())<span class="remarks">[${labels.remarks()}]</span>@endif</span></a></li>
+!{var labels = overview.of(row);}<li id="${row.number()}" class="row ${row.styles()}${labels.isUndecoded() ? " undecoded" : ""}" data-frames="${row.frames()}" data-keys="${labels.keys()}"><a href="#${row.number()}" tabindex="-1"><span class="at">${row.number()} </span><span class="clock">${row.clock()} </span><span class="client"><span class="lane k${row.connection() % 8}">${row.connection()}</span> ${row.client()} @if(!row.clientId().isEmpty())<i>${row.clientId()} </i>@endif</span><span class="broker">${labels.broker()} </span><span class="api"><b>${row.api()}</b> ${row.version()} @if(row.inFlight() > 1)<small>${row.inFlight()} in flight</small> @endif</span><span class="sizes">${row.sizes()} </span><span class="latency l${row.latencyLevel()}">${row.latency()}</span><span class="notes"> @if(!labels.names().isEmpty())<span class="names">${labels.names()} </span>@endif@if(row.hasRemark())<span class="errors">@for(var error : row.errors())<b>${error}</b> @endfor${row.outcome().text()} </span>@endif@if(!labels.remarks().isEmpty())<span class="remarks">[${labels.remarks()}]</span>@endif</span></a></li>
 @endfor
 </ol>
 @endfor

@@ -1,7 +1,6 @@
 package dev.wirecord.explorer.timeline;
 
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -47,8 +46,8 @@ public record Timeline(
     private static final int GROUP = 100;
 
     /** @param ordered at least one exchange, in the order of the requests */
-    static Timeline of(List<TimelineEntry> ordered, List<String> notes, boolean hasValues, ZoneId zone) {
-        Times times = new Times(ordered.get(0).time(), zone);
+    static Timeline of(List<TimelineEntry> ordered, List<String> notes, boolean hasValues, TimeAxis axis) {
+        Times times = new Times(axis.start(), axis.zone());
         Map<String, TimelineConnection> connections = new LinkedHashMap<>();
         List<TimelineRow> rows = new ArrayList<>(ordered.size());
         for (TimelineEntry each : ordered) {
@@ -57,15 +56,13 @@ public record Timeline(
             int inFlight = connection.add(each);
             rows.add(TimelineRow.of(rows.size() + 1, each, connection.number(), inFlight, times));
         }
-        Duration length = Duration.between(
-                times.beginning(), ordered.get(ordered.size() - 1).time());
         return new Timeline(
                 times.date(),
-                Times.length(length),
+                Times.length(Duration.between(axis.start(), axis.end())),
                 notes,
                 rows,
                 List.copyOf(connections.values()),
-                TimelineBar.of(ordered, times),
+                TimelineBar.of(ordered, axis),
                 List.copyOf(choices(rows, row -> List.of(row.api()))),
                 List.copyOf(choices(rows, row -> row.clientId().isEmpty() ? List.of() : List.of(row.clientId()))),
                 choices(rows, TimelineRow::errors).stream()

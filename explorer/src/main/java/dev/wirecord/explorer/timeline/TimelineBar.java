@@ -1,7 +1,5 @@
 package dev.wirecord.explorer.timeline;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,15 +23,13 @@ public record TimelineBar(int place, int height, int wrong, int first, String te
     private static final int LOWEST = 12;
 
     /** Returns the bars for exchanges in the order of their requests, which are numbered from 1. */
-    static List<TimelineBar> of(List<TimelineEntry> entries, Times times) {
-        Duration length = Duration.between(
-                times.beginning(), entries.get(entries.size() - 1).time());
+    static List<TimelineBar> of(List<TimelineEntry> entries, TimeAxis axis) {
         int[] counts = new int[COUNT];
         int[] failures = new int[COUNT];
         int[] firsts = new int[COUNT];
         for (int i = 0; i < entries.size(); i++) {
             TimelineEntry each = entries.get(i);
-            int place = place(Duration.between(times.beginning(), each.time()), length);
+            int place = axis.place(each.time());
             if (counts[place]++ == 0 || (each.isFailure() && failures[place] == 0)) {
                 firsts[place] = i + 1;
             }
@@ -46,22 +42,12 @@ public record TimelineBar(int place, int height, int wrong, int first, String te
         List<TimelineBar> bars = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
             if (counts[i] > 0) {
-                Instant from = times.beginning().plus(length.multipliedBy(i).dividedBy(COUNT));
-                String text = times.since(from) + ": " + Counts.of(counts[i], "request")
+                String text = axis.label(i) + ": " + Counts.of(counts[i], "request")
                         + (failures[i] == 0 ? "" : ", " + failures[i] + " with an error or without a response");
                 bars.add(new TimelineBar(i, height(counts[i], max), height(failures[i], max), firsts[i], text));
             }
         }
         return bars;
-    }
-
-    private static int place(Duration since, Duration length) {
-        return length.isZero() ? 0 : (int) Math.min(COUNT - 1, nanos(since) * COUNT / nanos(length));
-    }
-
-    /** Converts without overflow: a corrupt timestamp can be centuries away from the others. */
-    private static double nanos(Duration duration) {
-        return duration.toSeconds() * 1e9 + duration.toNanosPart();
     }
 
     private static int height(int count, int max) {

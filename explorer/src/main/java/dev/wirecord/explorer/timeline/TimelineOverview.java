@@ -13,11 +13,16 @@ import java.util.Locale;
  *
  * @param totals the counts over all selected exchanges, including those beyond the list's limit
  * @param tables the sections of the summary
+ * @param axis the labels of the chart's time axis
  * @param filters the filters for brokers, topics and groups
  * @param labels the labels of the rows, in their order
  */
 public record TimelineOverview(
-        Summary.Totals totals, List<SummaryTable> tables, List<RowFilter> filters, List<RowLabels> labels) {
+        Summary.Totals totals,
+        List<SummaryTable> tables,
+        List<String> axis,
+        List<RowFilter> filters,
+        List<RowLabels> labels) {
 
     /** Returns the labels of a row. */
     public RowLabels of(TimelineRow row) {

@@ -181,11 +181,13 @@ public final class TimelinePages implements Closeable {
         List<RowFilter> filters = List.of(brokers, topics, groups);
         filters.forEach(filter -> filter.warning().ifPresent(all::add));
         entries.sort(Comparator.comparing(TimelineEntry::time));
-        Timeline page =
-                Timeline.of(entries, all.stream().map(VisibleText::of).toList(), withValues, ZoneId.systemDefault());
+        TimeAxis axis = new TimeAxis(
+                entries.get(0).time(), entries.get(entries.size() - 1).time(), ZoneId.systemDefault());
+        Timeline page = Timeline.of(entries, all.stream().map(VisibleText::of).toList(), withValues, axis);
         TimelineOverview overview = new TimelineOverview(
                 summary.totals(),
                 SummaryTables.of(summary),
+                axis.labels(),
                 filters,
                 entries.stream().map(TimelineEntry::labels).toList());
         write(

@@ -22,6 +22,11 @@ record Times(Instant beginning, ZoneId zone) {
         return DATE.format(beginning.atZone(zone));
     }
 
+    String day(Instant time) {
+        return time.atZone(zone).toLocalDate().toString();
+    }
+
+    /** Returns the time of day as the terminal prints it, which is the only time scale that the page shows. */
     String clock(Instant time) {
         return CLOCK.format(time.atZone(zone));
     }

@@ -21,13 +21,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,21 +130,54 @@ class TimelinePagesTest {
 
         String zone = "\\d\\d:\\d\\d:00";
         List<String> expected = List.of(
-                "1 \\+0.000 " + zone + ".000 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 30.0 ms group=g",
-                "2 \\+0.020 " + zone + ".020 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 15.0 ms"
+                "1 " + zone + ".000 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 30.0 ms group=g",
+                "2 " + zone + ".020 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 15.0 ms"
                         + " group=g REBALANCE_IN_PROGRESS",
-                "3 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 Heartbeat v0 24 group=g no response",
-                "4 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Produce v3 2 in flight 28"
+                "3 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 Heartbeat v0 24 group=g no response",
+                "4 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Produce v3 2 in flight 28"
                         + " no response expected \\(acks=0\\)",
-                "5 \\+2:00.035 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 5.0 ms group=g",
+                "5 \\d\\d:\\d\\d:00.035 1 10.0.0.7:5000 \"me\" Heartbeat v0 2 in flight 26 → 10 5.0 ms group=g",
                 // A later request has been answered, so the third waits no longer.
-                "6 \\+2:00.040 \\d\\d:\\d\\d:00.040 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 1.0 ms group=g");
+                "6 \\d\\d:\\d\\d:00.040 1 10.0.0.7:5000 \"me\" Heartbeat v0 26 → 10 1.0 ms group=g");
         List<String> rows = rows(html);
         assertEquals(expected.size(), rows.size());
         for (int i = 0; i < rows.size(); i++) {
             String row = rows.get(i).replace("&#34;", "\"");
             assertTrue(row.matches(expected.get(i)), row);
         }
+    }
+
+    @Test
+    void theChartTheErrorsAndTheListShowTheTimeOfDay() throws IOException {
+        Exchange first = heartbeat("me");
+        answer(first, 60_000, 0);
+        Exchange failed = heartbeat("me");
+        answer(failed, 60_000, 27);
+
+        String html = write(Limits.DEFAULT, true, List.of(first, failed, heartbeat("me")));
+
+        assertEquals(
+                Stream.of("13:47:00", "13:47:30", "13:48:00", "13:48:30", "13:49:00")
+                        .map(time -> "<span>" + local(time) + "</span>")
+                        .collect(Collectors.joining()),
+                html.replaceFirst("(?s).*<p class=\"axis[^>]*>(.*?)</p>.*", "$1"));
+        String time = local("13:48:00");
+        assertTrue(html.contains("<title>" + time + ": 1 request, 1 with an error"), html);
+        assertTrue(html.contains("REBALANCE_IN_PROGRESS</a> once, at " + time), html);
+        assertTrue(rows(html).get(1).startsWith("2 " + time + " "), html);
+    }
+
+    private static String local(String utc) {
+        return DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT)
+                .format(Instant.parse("2026-03-12T" + utc + "Z").atZone(ZoneId.systemDefault()));
+    }
+
+    @Test
+    void anAxisOfSeveralDaysHasDates() {
+        TimeAxis axis = new TimeAxis(now, now.plus(Duration.ofDays(1)), ZoneOffset.ofHours(2));
+
+        assertEquals("2026-03-12 15:47:00.000", axis.labels().get(0));
+        assertEquals("2026-03-13 03:47:00.000", axis.labels().get(2));
     }
 
     @Test
