@@ -1,29 +1,32 @@
 package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ExchangeDetails;
-import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
-import dev.wirecord.explorer.inspect.NameText;
-import dev.wirecord.explorer.inspect.Problem;
+import dev.wirecord.explorer.summary.ClassicExchange.Identity;
+import dev.wirecord.explorer.summary.ClassicExchange.Member;
+import dev.wirecord.explorer.summary.GroupRequest.Result;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the rebalances of a classic group from JoinGroup, SyncGroup, Heartbeat and LeaveGroup. */
 final class ClassicGroupHistory extends GroupHistory {
 
-    /** From this version on, the coordinator rejects a dynamic member's first JoinGroup with MEMBER_ID_REQUIRED (KIP-394). */
-    private static final int MEMBER_ID_REQUIRED_VERSION = 4;
-
-    /** The Java client's reasons for a JoinGroup after MEMBER_ID_REQUIRED and REBALANCE_IN_PROGRESS, which a capture may lack. */
+    /** The Java client's reason for a JoinGroup after MEMBER_ID_REQUIRED, which a capture may lack. */
     private static final String GOT_MEMBER_ID = "need to re-join with the given member-id";
 
-    private static final String ALREADY_REBALANCING = "group is already rebalancing";
+    /** Matches the reasons for a JoinGroup after REBALANCE_IN_PROGRESS in a Heartbeat, SyncGroup or OffsetCommit response. */
+    private static final Pattern ALREADY_REBALANCING =
+            Pattern.compile("already rebalancing|RebalanceInProgress|REBALANCE_IN_PROGRESS");
+
+    /** The time within which another member's heartbeat can overtake a JoinGroup on the way to the coordinator. */
+    private static final Duration MAX_OVERTAKING = Duration.ofSeconds(1);
+
+    /** By the client's address, because a new member's first requests have no member id. */
+    private final LruMap<String, MemberActivity> activities = new LruMap<>(MAX_MEMBERS);
 
     /** The reasons of first JoinGroup requests, by the member id that the coordinator assigned, or else by the client's address. */
     private final LruMap<String, String> newMembers = new LruMap<>(MAX_MEMBERS);
@@ -38,6 +41,9 @@ final class ClassicGroupHistory extends GroupHistory {
     /** The rebalance that has been triggered and has no generation yet. */
     private @Nullable Rebalance pending;
 
+    /** Whether only a JoinGroup without a response indicates the pending rebalance. Not every JoinGroup causes one. */
+    private boolean isUnconfirmed;
+
     /** Whether the pending rebalance removed the last known member, so that it ends without a JoinGroup. */
     private boolean isEmptied;
 
@@ -47,65 +53,94 @@ final class ClassicGroupHistory extends GroupHistory {
     private Instant joinedAt = Instant.MIN;
     private Instant previouslyJoinedAt = Instant.MIN;
 
-    @Override
-    void add(ExchangeDetails exchange, FieldValues request, FieldValues response) {
-        switch (exchange.apiKey()) {
-            case ApiKeys.JOIN_GROUP -> join(exchange, request, response);
-            case ApiKeys.LEAVE_GROUP -> leave(exchange, request, response);
-            default -> heartbeatOrSync(exchange, request, response);
+    void add(ClassicExchange exchange) {
+        MemberActivity activity = activities.get(exchange.request().client());
+        if (activity == null) {
+            activity = new MemberActivity();
+            activities.put(exchange.request().client(), activity);
         }
+        switch (exchange.apiKey()) {
+            case ApiKeys.JOIN_GROUP -> join(exchange, activity);
+            case ApiKeys.LEAVE_GROUP -> leave(exchange);
+            default -> heartbeatOrSync(exchange, activity);
+        }
+        activity.add(exchange);
     }
 
-    private void join(ExchangeDetails exchange, FieldValues request, FieldValues response) {
-        String member = memberId(request);
-        String reason = Fields.string(request, "Reason");
-        // A truncated request can lack the field.
-        boolean hasNoId = request.has("MemberId") && member.isEmpty();
-        boolean onlyRequestsId = hasNoId
-                && exchange.version() >= MEMBER_ID_REQUIRED_VERSION
-                && Fields.string(request, "GroupInstanceId").isEmpty();
-        if (exchange.errors().contains(KafkaError.MEMBER_ID_REQUIRED)
-                || (onlyRequestsId && exchange.responseBytes().isEmpty())) {
-            String assigned = memberId(response);
-            newMembers.put(assigned.isEmpty() ? exchange.client() : assigned, NameText.abbreviate(reason));
+    private void join(ClassicExchange exchange, MemberActivity activity) {
+        GroupRequest request = exchange.request();
+        Result result = request.result();
+        if (result == Result.MEMBER_ID_REQUIRED
+                || (exchange.identity() == Identity.REQUESTS_ID && result == Result.UNKNOWN)) {
+            Member member = exchange.member();
+            newMembers.put(member.id().isEmpty() ? request.client() : member.id(), member.reason());
             return;
         }
-        String id = member.isEmpty() ? memberId(response) : member;
-        // The second request's reason only says that the member now has an id.
-        String firstReason = newMembers.remove(id);
-        firstReason = firstReason == null ? newMembers.remove(exchange.client()) : firstReason;
-        Trigger.Cause cause = hasNoId || firstReason != null || reason.startsWith(GOT_MEMBER_ID)
-                ? Trigger.Cause.MEMBER_JOINED
-                : Trigger.Cause.MEMBER_REJOINED;
-        Trigger trigger = Trigger.of(cause, exchange, id, firstReason == null ? reason : firstReason);
-        if (reason.equals(ALREADY_REBALANCING) || (id.isEmpty() && cause == Trigger.Cause.MEMBER_REJOINED)) {
-            trigger = trigger.withoutCause();
-        }
-        if (succeeded(response) && response.has("GenerationId")) {
-            joined(trigger, Trigger.responseTime(exchange), response);
-            updateMembers(exchange, response);
-        } else if (exchange.errors().contains(KafkaError.REBALANCE_IN_PROGRESS)
-                || exchange.responseBytes().isEmpty()) {
+        Trigger trigger = joinTrigger(exchange, activity);
+        if (result == Result.SUCCESS && exchange.generation() >= 0) {
+            joined(trigger, request.responseTime(), exchange.generation());
+            updateMembers(exchange);
+        } else if (result == Result.REBALANCE_IN_PROGRESS || result == Result.UNKNOWN) {
+            boolean isOnlyEvidence = result == Result.UNKNOWN && (pending == null || isUnconfirmed);
             signal(trigger);
+            isUnconfirmed = isOnlyEvidence;
         }
     }
 
-    private void joined(Trigger trigger, Instant time, FieldValues response) {
-        int joined = (int) Fields.number(response, "GenerationId", -1);
+    private Trigger joinTrigger(ClassicExchange exchange, MemberActivity activity) {
+        GroupRequest request = exchange.request();
+        String id = exchange.member().id();
+        String reason = exchange.member().reason();
+        // The second request's reason only says that the member now has an id.
+        String firstReason = newMembers.remove(id);
+        firstReason = firstReason == null ? newMembers.remove(request.client()) : firstReason;
+        boolean isNew =
+                exchange.identity() != Identity.HAS_ID || firstReason != null || reason.startsWith(GOT_MEMBER_ID);
+        Trigger trigger = request.asTrigger(
+                isNew ? Trigger.Cause.MEMBER_JOINED : Trigger.Cause.MEMBER_REJOINED,
+                id,
+                firstReason == null ? reason : firstReason);
+        boolean wasNotified = ALREADY_REBALANCING.matcher(reason).find();
+        if (!wasNotified && (isNew || !reason.isEmpty())) {
+            return trigger;
+        }
+        // Every member rejoins in a rebalance, so a rejoin is the cause only if nothing can have told the member to.
+        Trigger notification = activity.notification();
+        if (notification != null) {
+            return notification;
+        }
+        boolean mayLackRequest = exchange.followsSkippedId() && activity.wasRequestDue(request.time());
+        return wasNotified || mayLackRequest || id.isEmpty() ? trigger.withoutCause() : trigger;
+    }
+
+    private void joined(Trigger trigger, Instant time, int joined) {
         // Generations restart when the coordinator deletes an empty group.
         boolean isRestart = trigger.time().isAfter(joinedAt) && (joined < generation || (isEmptied && pending != null));
         if (joined > generation || isRestart) {
-            Rebalance rebalance = offerToPending(trigger);
-            rebalance.setGeneration(joined);
-            latest = rebalance;
-            pending = null;
-            startGeneration(joined);
-            previouslyJoinedAt = joinedAt;
-            joinedAt = time;
+            endLeaveBefore(joined);
+            startGeneration(offerToPending(trigger), joined, time);
         } else if (!trigger.time().isAfter(joinedAt)) {
             signal(trigger);
         }
         // Otherwise a follower or a static member got the current generation without a rebalance.
+    }
+
+    /** Ends a pending leave if a generation was skipped: the group became empty, even if the last LeaveGroup is not in the traffic. */
+    private void endLeaveBefore(int next) {
+        boolean skipsGeneration = generation >= 0 && next != generation + 1;
+        if (skipsGeneration && pending != null && pending.trigger().cause() == Trigger.Cause.MEMBER_LEFT) {
+            pending = null;
+        }
+    }
+
+    /** Completes the rebalance that produced a generation at a time. */
+    private void startGeneration(Rebalance rebalance, int next, Instant time) {
+        rebalance.setGeneration(next);
+        latest = rebalance;
+        pending = null;
+        previouslyJoinedAt = joinedAt;
+        joinedAt = time;
+        startGeneration(next);
     }
 
     private void startGeneration(int next) {
@@ -114,19 +149,17 @@ final class ClassicGroupHistory extends GroupHistory {
         members = new LinkedHashSet<>();
     }
 
-    private void updateMembers(ExchangeDetails exchange, FieldValues response) {
-        if (Fields.number(response, "GenerationId", -1) != generation) {
+    private void updateMembers(ClassicExchange exchange) {
+        if (exchange.generation() != generation) {
             return;
         }
-        List<FieldValues> listed = Fields.structs(response, "Members");
-        for (FieldValues member : listed) {
-            previousMembers.remove(memberId(member));
-            addMember(memberId(member));
+        for (Member member : exchange.members()) {
+            previousMembers.remove(member.id());
+            addMember(member.id());
         }
-        addMember(memberId(response));
-        boolean isComplete =
-                exchange.problems().stream().noneMatch(each -> each.kind() == Problem.Kind.TRUNCATED_RESPONSE);
-        if (!listed.isEmpty() && isComplete && latest != null && latest.generation() == generation) {
+        addMember(exchange.member().id());
+        boolean isFullList = !exchange.members().isEmpty() && exchange.isComplete();
+        if (isFullList && latest != null && latest.generation() == generation) {
             latest.setMissingMembers(previousMembers);
         }
     }
@@ -137,64 +170,91 @@ final class ClassicGroupHistory extends GroupHistory {
         }
     }
 
-    private void leave(ExchangeDetails exchange, FieldValues request, FieldValues response) {
+    private void leave(ClassicExchange exchange) {
+        GroupRequest request = exchange.request();
         // Clients often close the connection without waiting for this response.
-        if (exchange.responseBytes().isPresent() && !succeeded(response)) {
+        if (request.result() != Result.SUCCESS && request.result() != Result.UNKNOWN) {
             return;
         }
-        List<FieldValues> listed = Fields.structs(request, "Members");
-        // Before version 3, the request itself names the member. A truncated one may name none.
-        boolean isEmptyBatch = request.has("Members") && exchange.problems().isEmpty();
-        List<FieldValues> leaving = listed.isEmpty() && !isEmptyBatch ? List.of(request) : listed;
-        List<FieldValues> results = Fields.structs(response, "Members");
-        for (int i = 0; i < leaving.size(); i++) {
-            if (i < results.size() && !succeeded(results.get(i))) {
-                continue;
-            }
-            String member = memberId(leaving.get(i));
-            members.remove(member);
-            // The reader reports a request late if it waits for a lost packet.
-            if (previousMembers.remove(member)
+        for (Member member : exchange.members()) {
+            members.remove(member.id());
+            // The response to the last LeaveGroup can follow the JoinGroup responses that it releases.
+            if (previousMembers.remove(member.id())
                     && latest != null
                     && !latest.missingMembers().isEmpty()) {
                 latest.setMissingMembers(previousMembers);
             }
-            signal(Trigger.of(Trigger.Cause.MEMBER_LEFT, exchange, member, Fields.string(leaving.get(i), "Reason")));
+            signal(request.asTrigger(Trigger.Cause.MEMBER_LEFT, member.id(), member.reason()));
             isEmptied = members.isEmpty();
         }
     }
 
-    private void heartbeatOrSync(ExchangeDetails exchange, FieldValues request, FieldValues response) {
-        int sent = (int) Fields.number(request, "GenerationId", -1);
-        boolean isRebalancing = exchange.errors().contains(KafkaError.REBALANCE_IN_PROGRESS);
-        if (sent < generation || !(isRebalancing || succeeded(response))) {
+    private void heartbeatOrSync(ClassicExchange exchange, MemberActivity activity) {
+        GroupRequest request = exchange.request();
+        boolean isRebalancing = request.result() == Result.REBALANCE_IN_PROGRESS;
+        if (exchange.generation() < generation || !(isRebalancing || request.result() == Result.SUCCESS)) {
             return;
         }
-        if (sent > generation) {
-            // The JoinGroup responses of this generation are not in the traffic.
-            if (pending != null && (generation >= 0 || followsJoin(exchange, pending.trigger()))) {
-                pending.setGeneration(sent);
-                pending = null;
-            }
-            latest = null;
-            startGeneration(sent);
+        if (exchange.generation() > generation) {
+            startUnseenGeneration(exchange);
+        } else if (!isRebalancing) {
+            discardUnconfirmed(request);
         }
-        addMember(memberId(request));
+        addMember(exchange.member().id());
         boolean isSync = exchange.apiKey() == ApiKeys.SYNC_GROUP;
+        // In a larger group, the member's activity may have been evicted.
+        if (isSync
+                && latest != null
+                && members.size() < MAX_MEMBERS
+                && activity.lastTime().isBefore(latest.trigger().time())) {
+            // This member's JoinGroup is not in the traffic, and may have been the first.
+            latest.dropCause();
+        }
         Rebalance syncing = latest != null && latest.duration().isEmpty() ? latest : null;
         if (isRebalancing && (isSync || syncing == null)) {
             // Old brokers also return this error to heartbeats while they wait for the leader's assignment.
-            signal(Trigger.of(Trigger.Cause.NOT_VISIBLE, exchange, memberId(request), ""));
+            signal(exchange.asEvidence());
         } else if (!isRebalancing && isSync && syncing != null) {
-            syncing.setEnd(Trigger.responseTime(exchange));
+            syncing.setEnd(request.responseTime());
+        }
+    }
+
+    /** Starts a generation whose JoinGroup responses are not in the traffic. */
+    private void startUnseenGeneration(ClassicExchange exchange) {
+        GroupRequest request = exchange.request();
+        endLeaveBefore(exchange.generation());
+        Rebalance rebalance = pending;
+        if (rebalance == null && generation >= 0) {
+            rebalance = start(exchange.asEvidence());
+        }
+        if (rebalance != null && (generation >= 0 || followsJoin(request, rebalance.trigger()))) {
+            startGeneration(rebalance, exchange.generation(), request.time());
+        } else {
+            startGeneration(exchange.generation());
+        }
+        if (exchange.apiKey() != ApiKeys.SYNC_GROUP) {
+            // The SyncGroup responses are missing too, so the rebalance has no duration.
+            latest = null;
+        }
+    }
+
+    /** Drops an unconfirmed rebalance if a later request still succeeded in the current generation. */
+    private void discardUnconfirmed(GroupRequest request) {
+        if (pending != null && isUnconfirmed) {
+            Trigger trigger = pending.trigger();
+            Duration margin = trigger.client().equals(request.client()) ? Duration.ZERO : MAX_OVERTAKING;
+            if (request.time().isAfter(trigger.time().plus(margin))) {
+                discard(pending);
+                pending = null;
+            }
         }
     }
 
     /** Returns whether a request follows its member's JoinGroup, so that it has the generation that resulted from it. */
-    private static boolean followsJoin(ExchangeDetails exchange, Trigger trigger) {
+    private static boolean followsJoin(GroupRequest request, Trigger trigger) {
         return (trigger.cause() == Trigger.Cause.MEMBER_JOINED || trigger.cause() == Trigger.Cause.MEMBER_REJOINED)
-                && trigger.client().equals(exchange.client())
-                && exchange.time().isAfter(trigger.time());
+                && trigger.client().equals(request.client())
+                && request.time().isAfter(trigger.time());
     }
 
     /** Attributes evidence of a rebalance to the one that was in progress at its time. */
@@ -217,6 +277,7 @@ final class ClassicGroupHistory extends GroupHistory {
         rebalance.offer(trigger);
         pending = rebalance;
         isEmptied = false;
+        isUnconfirmed = false;
         return rebalance;
     }
 }

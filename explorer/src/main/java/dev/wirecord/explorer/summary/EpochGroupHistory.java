@@ -1,16 +1,12 @@
 package dev.wirecord.explorer.summary;
 
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ExchangeDetails;
-import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
-import dev.wirecord.explorer.inspect.NameText;
+import dev.wirecord.explorer.summary.GroupRequest.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +25,17 @@ final class EpochGroupHistory extends GroupHistory {
 
     /** Hashes of what a member subscribes to; null while unknown. */
     private static final class Member {
-        @Nullable Integer topics;
+        @Nullable
+        Integer topics;
 
-        @Nullable Integer regex;
+        @Nullable
+        Integer regex;
     }
 
     private final Map<String, Member> members = new HashMap<>();
-    private final LruMap<String, Boolean> absentInstances = new LruMap<>(MAX_MEMBERS);
+
+    /** For each static member, whether it has left and kept its assignment. */
+    private final LruMap<String, Boolean> instances = new LruMap<>(MAX_MEMBERS);
 
     /** The rebalances whose epoch no response has shown yet. */
     private final Deque<Rebalance> pending = new ArrayDeque<>();
@@ -46,132 +46,138 @@ final class EpochGroupHistory extends GroupHistory {
     /** When a response first showed the current epoch. */
     private Instant epochTime = Instant.MIN;
 
-    /** A subscription whose predecessor is not in the traffic. It is the trigger if a new epoch follows without another one. */
+    /** A subscription that may not have changed anything. It is the trigger if a new epoch follows without another one. */
     private @Nullable Trigger possibleChange;
 
-    @Override
-    void add(ExchangeDetails exchange, FieldValues request, FieldValues response) {
-        int sent = (int) Fields.number(request, "MemberEpoch", Integer.MIN_VALUE);
+    void add(EpochExchange exchange) {
+        Result result = exchange.request().result();
         // Clients often close the connection without waiting for the response to a leave.
-        if (!succeeded(response) && !(sent < 0 && exchange.responseBytes().isEmpty())) {
+        if (result != Result.SUCCESS && result != Result.UNKNOWN) {
             return;
         }
-        String id = memberId(request).isEmpty() ? memberId(response) : memberId(request);
-        String instance = NameText.abbreviate(Fields.string(request, "InstanceId"));
-        if (sent == LEAVE_EPOCH) {
-            members.remove(id);
-            trigger(Trigger.Cause.MEMBER_LEFT, exchange, id);
-        } else if (sent == STATIC_LEAVE_EPOCH) {
-            members.remove(id);
-            absentInstances.put(instance, true);
-        } else if (sent >= JOIN_EPOCH) {
-            boolean isKnown = members.containsKey(id);
-            if (sent == JOIN_EPOCH && absentInstances.remove(instance) == null) {
-                join(exchange, id, isKnown, response);
-            }
-            if (sent != JOIN_EPOCH && isFirstSubscription(id, request)) {
-                Trigger change = Trigger.of(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id, "");
-                if (isLate(exchange)) {
-                    explainEarlier(change);
-                } else {
-                    possibleChange = change;
-                }
-            }
-            if (updateSubscription(id, request) && sent != JOIN_EPOCH) {
-                trigger(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange, id);
-            }
-            observeEpoch(exchange, id, sent, isKnown, request, response);
+        if (exchange.sent() == LEAVE_EPOCH) {
+            members.remove(exchange.memberId());
+            instances.remove(exchange.instanceId());
+            trigger(Trigger.Cause.MEMBER_LEFT, exchange);
+        } else if (exchange.sent() == STATIC_LEAVE_EPOCH) {
+            members.remove(exchange.memberId());
+            instances.put(exchange.instanceId(), true);
+        } else if (exchange.sent() > JOIN_EPOCH || (exchange.sent() == JOIN_EPOCH && result == Result.SUCCESS)) {
+            heartbeat(exchange);
         }
     }
 
-    private void join(ExchangeDetails exchange, String id, boolean isKnown, FieldValues response) {
-        int received = (int) Fields.number(response, "MemberEpoch", -1);
+    private void heartbeat(EpochExchange exchange) {
+        boolean isKnown = members.containsKey(exchange.memberId());
+        Member member = members.getOrDefault(exchange.memberId(), new Member());
+        if (exchange.sent() == JOIN_EPOCH) {
+            join(exchange, isKnown);
+        } else {
+            compareSubscription(member, exchange);
+        }
+        member.topics = exchange.topics() == null ? member.topics : exchange.topics();
+        member.regex = exchange.regex() == null ? member.regex : exchange.regex();
+        if (members.size() < MAX_MEMBERS) {
+            members.put(exchange.memberId(), member);
+        }
+        if (!exchange.instanceId().isEmpty()) {
+            instances.put(exchange.instanceId(), false);
+        }
+        if (exchange.request().result() == Result.SUCCESS) {
+            observeEpoch(exchange, isKnown);
+        }
+    }
+
+    private void join(EpochExchange exchange, boolean isKnown) {
+        Boolean hasLeft = instances.remove(exchange.instanceId());
+        // A static member that gets the current epoch took over its assignment, also if its leave is not in the
+        // traffic.
+        if (hasLeft != null && (hasLeft || exchange.received() <= epoch)) {
+            return;
+        }
         if (members.isEmpty()) {
             // The rebalances that emptied the group have ended, and its epochs restart if it was deleted.
             pending.clear();
-            epoch = Math.min(epoch, received - 1);
+            epoch = Math.min(epoch, exchange.received() - 1);
         }
         if (!isKnown) {
-            trigger(Trigger.Cause.MEMBER_JOINED, exchange, id);
-        } else if (received > epoch) {
-            trigger(Trigger.Cause.MEMBER_REJOINED, exchange, id);
+            trigger(Trigger.Cause.MEMBER_JOINED, exchange);
+        } else if (exchange.received() > epoch) {
+            trigger(Trigger.Cause.MEMBER_REJOINED, exchange);
         }
     }
 
-    /** Returns whether a subscription is the member's first in the traffic, and not part of a full heartbeat after an error. */
-    private boolean isFirstSubscription(String id, FieldValues request) {
-        Member member = members.getOrDefault(id, new Member());
-        return Fields.number(request, "RebalanceTimeoutMs", -1) == -1
-                && ((member.topics == null && request.get("SubscribedTopicNames") != null)
-                        || (member.regex == null && request.get("SubscribedTopicRegex") != null));
-    }
-
-    /** Returns whether the subscription changed. Clients resend an unchanged one after an error. */
-    private boolean updateSubscription(String id, FieldValues request) {
-        Member member = members.get(id);
-        if (member == null) {
-            member = new Member();
-            if (members.size() < MAX_MEMBERS) {
-                members.put(id, member);
+    private void compareSubscription(Member member, EpochExchange exchange) {
+        boolean isChanged = differs(member.topics, exchange.topics()) || differs(member.regex, exchange.regex());
+        // A full heartbeat repeats the subscription after an error, so the change itself may be in a lost request.
+        if (isChanged && !exchange.isFull() && exchange.request().result() == Result.SUCCESS) {
+            trigger(Trigger.Cause.SUBSCRIPTION_CHANGED, exchange);
+            return;
+        }
+        boolean isFirst = (member.topics == null && exchange.topics() != null)
+                || (member.regex == null && exchange.regex() != null);
+        if (isChanged || (isFirst && !exchange.isFull())) {
+            Trigger change = exchange.asTrigger(Trigger.Cause.SUBSCRIPTION_CHANGED);
+            if (isLate(exchange)) {
+                explainEarlier(change);
+            } else {
+                possibleChange = change;
             }
         }
-        boolean isChanged = false;
-        if (request.get("SubscribedTopicNames") instanceof List<?> names) {
-            Integer hash = new HashSet<>(names).hashCode();
-            isChanged = member.topics != null && !hash.equals(member.topics);
-            member.topics = hash;
-        }
-        if (request.get("SubscribedTopicRegex") instanceof String regex) {
-            Integer hash = regex.hashCode();
-            isChanged |= member.regex != null && !hash.equals(member.regex);
-            member.regex = hash;
-        }
-        return isChanged;
     }
 
-    private void observeEpoch(
-            ExchangeDetails exchange, String id, int sent, boolean isKnown, FieldValues request, FieldValues response) {
-        int received = (int) Fields.number(response, "MemberEpoch", -1);
+    private static boolean differs(@Nullable Integer known, @Nullable Integer sent) {
+        return known != null && sent != null && !known.equals(sent);
+    }
+
+    private void observeEpoch(EpochExchange exchange, boolean isKnown) {
+        int sent = exchange.sent();
+        int received = exchange.received();
+        Instant time = exchange.request().responseTime();
         if (received > epoch) {
             // A member's first heartbeat in the traffic only shows the current epoch, unless it changes it.
-            if (pending.isEmpty() && sent != JOIN_EPOCH && (isKnown || received != sent)) {
-                Trigger unexplained = Trigger.of(Trigger.Cause.NOT_VISIBLE, exchange, id, "");
+            if (pending.isEmpty() && sent != JOIN_EPOCH && (isKnown || received != sent || !latest.isEmpty())) {
                 Trigger change = possibleChange;
                 pending.add(start(
-                        change != null && change.time().plus(MAX_EPOCH_DELAY).isAfter(unexplained.time())
+                        change != null && change.time().plus(MAX_EPOCH_DELAY).isAfter(time)
                                 ? change
-                                : unexplained));
+                                : exchange.asTrigger(Trigger.Cause.NOT_VISIBLE)));
             }
             possibleChange = null;
             epoch = received;
-            epochTime = Trigger.responseTime(exchange);
+            epochTime = time;
             latest = List.copyOf(pending);
             pending.clear();
             latest.forEach(rebalance -> rebalance.setGeneration(received));
+        } else if (received == epoch && sent != JOIN_EPOCH && sent < received && latest.isEmpty()) {
+            // The epoch was first seen from a member whose join is not in the traffic.
+            latest = List.of(start(exchange.asTrigger(Trigger.Cause.NOT_VISIBLE)));
+            latest.get(0).setGeneration(received);
         }
-        boolean isNewAssignment = response.get("Assignment") != null && request.get("SubscribedTopicNames") == null;
+        boolean isNewAssignment = exchange.hasAssignment() && exchange.topics() == null;
         if (received == epoch && (received != sent || (isNewAssignment && pending.isEmpty()))) {
-            latest.forEach(rebalance -> rebalance.setEnd(Trigger.responseTime(exchange)));
+            latest.forEach(rebalance -> rebalance.setEnd(time));
         }
     }
 
-    private void trigger(Trigger.Cause cause, ExchangeDetails exchange, String id) {
-        Trigger trigger = Trigger.of(cause, exchange, id, "");
-        if (isLate(exchange)) {
-            if (!explainEarlier(trigger)) {
-                start(trigger);
-            }
+    private void trigger(Trigger.Cause cause, EpochExchange exchange) {
+        Trigger trigger = exchange.asTrigger(cause);
+        // Another member's response can show the new epoch before the trigger's own response arrives.
+        if (trigger.time().isBefore(epochTime) && exchange.received() <= epoch && explainEarlier(trigger)) {
             return;
         }
-        if (pending.size() == MAX_REBALANCES) {
-            pending.removeFirst();
+        Rebalance rebalance = start(trigger);
+        if (!isLate(exchange)) {
+            if (pending.size() == MAX_REBALANCES) {
+                pending.removeFirst();
+            }
+            pending.add(rebalance);
         }
-        pending.add(start(trigger));
     }
 
-    /** Returns whether an exchange precedes the current epoch. The reader reports it late if it waits for a lost packet. */
-    private boolean isLate(ExchangeDetails exchange) {
-        return Trigger.responseTime(exchange).isBefore(epochTime);
+    /** Returns whether an exchange precedes the current epoch, because it was reported too late for the {@link ReorderBuffer}. */
+    private boolean isLate(EpochExchange exchange) {
+        return exchange.request().responseTime().isBefore(epochTime);
     }
 
     /** Makes a request the trigger of the rebalance that followed it, and returns false if that already has one. */

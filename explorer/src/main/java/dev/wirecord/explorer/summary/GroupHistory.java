@@ -1,9 +1,5 @@
 package dev.wirecord.explorer.summary;
 
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ExchangeDetails;
-import dev.wirecord.explorer.inspect.Fields;
-import dev.wirecord.explorer.inspect.NameText;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,9 +15,6 @@ abstract class GroupHistory {
     private final Deque<Rebalance> rebalances = new ArrayDeque<>();
     private long count;
 
-    /** Applies an exchange of this group with its decoded messages. */
-    abstract void add(ExchangeDetails exchange, FieldValues request, FieldValues response);
-
     final Rebalance start(Trigger trigger) {
         if (rebalances.size() == MAX_REBALANCES) {
             rebalances.removeFirst();
@@ -30,6 +23,12 @@ abstract class GroupHistory {
         rebalances.add(rebalance);
         count++;
         return rebalance;
+    }
+
+    /** Removes a rebalance that turned out not to have happened. */
+    final void discard(Rebalance rebalance) {
+        rebalances.remove(rebalance);
+        count--;
     }
 
     /** Returns the first rebalance that was triggered or revealed after a time. */
@@ -41,14 +40,5 @@ abstract class GroupHistory {
 
     final Summary.Group report(String id, String type) {
         return new Summary.Group(id, type, count, List.copyOf(rebalances));
-    }
-
-    static String memberId(FieldValues struct) {
-        return NameText.abbreviate(Fields.string(struct, "MemberId"));
-    }
-
-    /** Returns whether the response is present and has no top-level error. */
-    static boolean succeeded(FieldValues response) {
-        return Fields.number(response, "ErrorCode", -1) == 0;
     }
 }

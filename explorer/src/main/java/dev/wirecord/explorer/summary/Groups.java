@@ -2,6 +2,7 @@ package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explorer.inspect.ApiDecoder;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.NameText;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Routes the exchanges of group protocols to the history of their group. */
+/** Routes the exchanges of group protocols to the history of their group, in the order of their responses. */
 final class Groups {
 
     static final int MAX_GROUPS = 1_000;
@@ -22,25 +23,36 @@ final class Groups {
 
     private final Map<Key, GroupHistory> histories = new HashMap<>();
     private final Set<String> selected = new HashSet<>();
+    private final CorrelationIds correlationIds = new CorrelationIds();
+    private final ReorderBuffer updates = new ReorderBuffer();
     private long omitted;
 
     /** Adds an exchange. Those that a filter hides count too, or their rebalances would seem to have no cause. */
     void add(Exchange exchange, ExchangeDetails details, ApiDecoder decoder, boolean isSelected) {
         String type = type(details.apiKey());
-        if (type != null && !details.groups().isEmpty()) {
-            Key key = new Key(NameText.abbreviate(details.groups().get(0)), type);
-            if (histories.size() < MAX_GROUPS || histories.containsKey(key)) {
-                histories
-                        .computeIfAbsent(
-                                key,
-                                any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory())
-                        .add(details, decoder.request(exchange), decoder.response(exchange));
-                if (isSelected) {
-                    selected.add(key.id());
-                }
-            } else {
-                omitted++;
-            }
+        if (type == null || details.groups().isEmpty()) {
+            correlationIds.addOther(exchange);
+            return;
+        }
+        Key key = new Key(NameText.abbreviate(details.groups().get(0)), type);
+        if (histories.size() >= MAX_GROUPS && !histories.containsKey(key)) {
+            omitted++;
+            return;
+        }
+        if (isSelected) {
+            selected.add(key.id());
+        }
+        GroupHistory history = histories.computeIfAbsent(
+                key, any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory());
+        FieldValues request = decoder.request(exchange);
+        FieldValues response = decoder.response(exchange);
+        if (history instanceof ClassicGroupHistory classic) {
+            ClassicExchange next =
+                    ClassicExchange.of(details, request, response, correlationIds.addMembership(exchange));
+            updates.add(next.request().responseTime(), next.estimateBytes(), () -> classic.add(next));
+        } else if (history instanceof EpochGroupHistory epochs) {
+            EpochExchange next = EpochExchange.of(details, request, response);
+            updates.add(next.request().responseTime(), next.estimateBytes(), () -> epochs.add(next));
         }
     }
 
@@ -61,6 +73,7 @@ final class Groups {
 
     /** Returns the groups of which a filter selected at least one membership request. */
     List<Summary.Group> report() {
+        updates.flush();
         return histories.entrySet().stream()
                 .filter(group -> selected.contains(group.getKey().id()))
                 .map(group -> group.getValue()

@@ -28,6 +28,11 @@ public final class Rebalance {
         }
     }
 
+    /** Keeps the trigger only as evidence, because a request that is not in the traffic may have preceded it. */
+    void dropCause() {
+        trigger = trigger.withoutCause();
+    }
+
     void setGeneration(int generation) {
         this.generation = generation;
     }

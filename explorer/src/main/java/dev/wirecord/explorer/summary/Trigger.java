@@ -1,8 +1,5 @@
 package dev.wirecord.explorer.summary;
 
-import dev.wirecord.explorer.inspect.ExchangeDetails;
-import dev.wirecord.explorer.inspect.NameText;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -39,23 +36,8 @@ public record Trigger(
         }
     }
 
-    static Trigger of(Cause cause, ExchangeDetails exchange, String memberId, String reason) {
-        return new Trigger(
-                cause,
-                cause == Cause.NOT_VISIBLE ? responseTime(exchange) : exchange.time(),
-                exchange.apiVersion(),
-                exchange.client(),
-                NameText.abbreviate(exchange.clientId()),
-                NameText.abbreviate(memberId),
-                NameText.abbreviate(reason));
-    }
-
     /** Returns this request as evidence of a rebalance that something else triggered. */
     Trigger withoutCause() {
         return new Trigger(Cause.NOT_VISIBLE, time, api, client, clientId, memberId, reason);
-    }
-
-    static Instant responseTime(ExchangeDetails exchange) {
-        return exchange.time().plus(exchange.latency().orElse(Duration.ZERO));
     }
 }
