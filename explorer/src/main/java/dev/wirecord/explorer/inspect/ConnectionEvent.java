@@ -17,9 +17,10 @@ public record ConnectionEvent(String kind, Instant time, String client, String b
 
     /** Returns a constant's name as words, such as {@code unmatched response}. */
     public static String words(String constant) {
-        return constant.equals("TLS")
-                ? constant
-                : constant.toLowerCase(Locale.ROOT).replace('_', ' ').replace("api", "API");
+        return constant.toLowerCase(Locale.ROOT)
+                .replace('_', ' ')
+                .replace("api", "API")
+                .replace("tls", "TLS");
     }
 
     /** Returns the connection and the message, escaped. */

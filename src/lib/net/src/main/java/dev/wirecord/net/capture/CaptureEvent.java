@@ -1,6 +1,7 @@
 package dev.wirecord.net.capture;
 
 import dev.wirecord.conversation.Exchange;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -47,7 +48,13 @@ public final class CaptureEvent {
         /** The capture has no packets from the client, and responses cannot be decoded without their requests. */
         RESPONSES_ONLY,
         /** A frame has an invalid size or header. */
-        MALFORMED_FRAME
+        MALFORMED_FRAME,
+        /** The broker closed the connection without a response to the TLS handshake, as a listener without TLS does. */
+        TLS_HANDSHAKE_CLOSED,
+        /** One side ended the TLS handshake with a fatal alert. TLS 1.3 encrypts most alerts, which are then not reported. */
+        TLS_ALERT,
+        /** The broker responded to a plaintext request with a TLS record, as a TLS listener does. */
+        TLS_RESPONSE
     }
 
     private final Kind kind;
@@ -58,6 +65,7 @@ public final class CaptureEvent {
     private final String detail;
     private final long bytes;
     private final OptionalInt correlationId;
+    private final Duration waitTime;
 
     CaptureEvent(
             Kind kind,
@@ -66,7 +74,8 @@ public final class CaptureEvent {
             String broker,
             String detail,
             long bytes,
-            OptionalInt correlationId) {
+            OptionalInt correlationId,
+            Duration waitTime) {
         this.kind = kind;
         this.time = time;
         this.client = client;
@@ -75,9 +84,10 @@ public final class CaptureEvent {
         this.detail = detail;
         this.bytes = bytes;
         this.correlationId = correlationId;
+        this.waitTime = waitTime;
     }
 
-    private CaptureEvent(Kind kind, Exchange exchange) {
+    private CaptureEvent(Kind kind, Exchange exchange, Duration waitTime) {
         this.kind = kind;
         this.time = exchange.time();
         this.client = exchange.client();
@@ -86,14 +96,39 @@ public final class CaptureEvent {
         this.detail = "";
         this.bytes = 0;
         this.correlationId = OptionalInt.empty();
+        this.waitTime = waitTime;
     }
 
     static CaptureEvent of(Kind kind, Instant time, TcpEndpoint client, TcpEndpoint broker, String detail, long bytes) {
-        return new CaptureEvent(kind, time, client.address(), broker.address(), detail, bytes, OptionalInt.empty());
+        return new CaptureEvent(
+                kind, time, client.address(), broker.address(), detail, bytes, OptionalInt.empty(), Duration.ZERO);
     }
 
     static CaptureEvent of(Kind kind, Exchange exchange) {
-        return new CaptureEvent(kind, exchange);
+        return new CaptureEvent(kind, exchange, Duration.ZERO);
+    }
+
+    /** Returns the event of a request that had no response until {@code end}. */
+    static CaptureEvent unanswered(Kind kind, Exchange exchange, Instant end) {
+        return new CaptureEvent(kind, exchange, elapsed(exchange.time(), end));
+    }
+
+    /** Returns the event of a connection attempt that had no reply from {@code start} to {@code end}. */
+    static CaptureEvent noReply(Instant start, Instant end, TcpEndpoint client, TcpEndpoint broker) {
+        return new CaptureEvent(
+                Kind.CONNECT_NO_REPLY,
+                start,
+                client.address(),
+                broker.address(),
+                "no reply to the connection attempt",
+                0,
+                OptionalInt.empty(),
+                elapsed(start, end));
+    }
+
+    /** Returns zero if the timestamps run backwards. */
+    private static Duration elapsed(Instant start, Instant end) {
+        return end.isAfter(start) ? Duration.between(start, end) : Duration.ZERO;
     }
 
     /** Returns the kind of event. */
@@ -137,6 +172,14 @@ public final class CaptureEvent {
     /** Returns the correlation id of an unmatched response. It is empty for other kinds, and if the frame may be a SASL token. */
     public OptionalInt correlationId() {
         return correlationId;
+    }
+
+    /**
+     * Returns how long a request was in flight when its connection or the capture ended, or for how long a connection attempt is known
+     * to have had no reply. It is zero for all other events, including requests whose response was not captured.
+     */
+    public Duration waitTime() {
+        return waitTime;
     }
 
     @Override

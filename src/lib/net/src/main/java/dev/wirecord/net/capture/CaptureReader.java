@@ -46,6 +46,7 @@ public final class CaptureReader implements Closeable {
     private final EventQueue events = new EventQueue(losses);
     private final PacketDecoder decoder = new PacketDecoder(losses);
     private final ConnectionTable connections;
+    private final AdvertisedPorts advertisedPorts;
     private final Queue<Path> files = new ArrayDeque<>();
     private InputStream in = InputStream.nullInputStream();
     private @Nullable Path file;
@@ -71,6 +72,7 @@ public final class CaptureReader implements Closeable {
 
     private CaptureReader(CodecRegistry registry) {
         connections = new ConnectionTable(new FrameChecks(Objects.requireNonNull(registry, "registry")), events);
+        advertisedPorts = new AdvertisedPorts(registry, events);
     }
 
     /**
@@ -133,8 +135,9 @@ public final class CaptureReader implements Closeable {
 
     /**
      * Returns the next event: an exchange with its outcome, or a problem such as a gap or a refused connection. Unlike {@link #next},
-     * it includes frames that were captured only in part. Connections without Kafka requests cause events only on port 9092 and on
-     * ports that have Kafka traffic elsewhere in the capture; the others are counted in {@link #losses}.
+     * it includes frames that were captured only in part. Connections without Kafka requests cause events only on port 9092, on
+     * ports that have Kafka traffic elsewhere in the capture, and on ports that a response advertises; the others are counted in {@link
+     * #losses}. A failed TLS handshake is reported on any port from 1024.
      *
      * @return empty at the end of the capture, also if the file is truncated
      * @throws MalformedMessageException if the file is corrupt, after the events before the corrupt record
@@ -162,7 +165,11 @@ public final class CaptureReader implements Closeable {
             failure = null;
             throw thrown;
         }
-        return events.poll();
+        CaptureEvent event = events.poll();
+        if (event != null) {
+            event.exchange().ifPresent(advertisedPorts::learn);
+        }
+        return event;
     }
 
     private @Nullable Packet nextPacket() throws IOException {

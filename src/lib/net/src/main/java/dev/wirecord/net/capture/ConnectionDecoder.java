@@ -39,6 +39,9 @@ final class ConnectionDecoder {
     /** Whether the first bytes of the connection show that it is not plaintext Kafka. */
     private boolean isForeign;
 
+    /** Null unless the client started with a TLS record. */
+    private @Nullable TlsHandshake tls;
+
     ConnectionDecoder(TcpConnection tcp, FrameChecks checks, EventQueue events) {
         this.tcp = tcp;
         this.checks = checks;
@@ -85,6 +88,9 @@ final class ConnectionDecoder {
     /** Takes the next chunk of one side. */
     void accept(int side, Chunk chunk, CaptureTime now) {
         if (isForeign) {
+            if (tls != null) {
+                tls.accept(side != client, chunk);
+            }
             return;
         }
         if (matcher == null) {
@@ -153,6 +159,11 @@ final class ConnectionDecoder {
             return;
         }
         if (chunk.offset() == direction.origin && direction.assembler == null && direction.scanner == null) {
+            if (Preamble.isTls(chunk.bytes())) {
+                isForeign = true;
+                matcher.report(Kind.TLS_RESPONSE, chunk.segment().time(), "TLS response to a plaintext request", 0);
+                return;
+            }
             synchronize(1 - client);
         }
         frame(1 - client, chunk, now);
@@ -171,6 +182,7 @@ final class ConnectionDecoder {
             synchronize(client);
         } else if (isTls || (hasHeader && !checks.isRequestStart(head, 0))) {
             isForeign = true;
+            tls = isTls ? new TlsHandshake(tcp.endpoint(client), broker, events) : null;
             Kind kind = isTls ? Kind.TLS : Kind.MALFORMED_FRAME;
             String detail = isTls ? TLS_DETAIL : "the connection does not start with a Kafka request";
             Instant time = first.remainder().get(0).segment().time();
@@ -292,10 +304,10 @@ final class ConnectionDecoder {
     }
 
     /** Reports the in-flight requests, or what the connection was if it had none, and returns whether a request has this outcome. */
-    boolean finish(Kind outcome) {
+    boolean finish(Kind outcome, Instant end) {
         if (matcher != null) {
             reportGaps(matcher);
-            return matcher.finish(outcome);
+            return matcher.finish(outcome, end);
         }
         if (!isForeign) {
             unidentified.report(tcp, client, directions[0].hasNearMiss() || directions[1].hasNearMiss(), events);
@@ -309,7 +321,10 @@ final class ConnectionDecoder {
         Kind byClient = isReset ? Kind.RESET_BY_CLIENT : Kind.CLOSED_BY_CLIENT;
         Kind byBroker = isReset ? Kind.RESET_BY_BROKER : Kind.CLOSED_BY_BROKER;
         TcpEndpoint broker = tcp.endpoint(1 - side);
-        if (!finish(closer == side ? byClient : byBroker) && isReset && events.isBrokerPort(broker.port())) {
+        if (tls != null && closer != side && tls.closedByBroker(time)) {
+            return;
+        }
+        if (!finish(closer == side ? byClient : byBroker, time) && isReset && events.isBrokerPort(broker.port())) {
             String detail = "connection reset by the " + (closer == side ? "client" : "broker");
             events.report(CaptureEvent.of(Kind.CONNECTION_RESET, time, tcp.endpoint(side), broker, detail, 0));
         }

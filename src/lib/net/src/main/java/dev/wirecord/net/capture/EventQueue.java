@@ -36,7 +36,8 @@ final class EventQueue {
         ready.add(event);
     }
 
-    @Nullable CaptureEvent poll() {
+    @Nullable
+    CaptureEvent poll() {
         return ready.poll();
     }
 
@@ -52,7 +53,7 @@ final class EventQueue {
         keepsTruncatedResponses = keep;
     }
 
-    /** Returns whether a port is Kafka's default, or Kafka requests have been sent to it on any host. */
+    /** Returns whether a port is Kafka's default, has been advertised, or has received Kafka requests, on any host. */
     boolean isBrokerPort(int port) {
         return brokerPorts.get(port);
     }

@@ -6,6 +6,7 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.capture.CaptureEvent.Kind;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -60,12 +61,14 @@ final class ExchangeMatcher {
     }
 
     /** Returns the header of the last request, if any. */
-    @Nullable ByteBuffer lastHeader() {
+    @Nullable
+    ByteBuffer lastHeader() {
         return lastHeader;
     }
 
     /** Returns the oldest in-flight request with a correlation id. */
-    @Nullable RequestId inFlight(int correlationId) {
+    @Nullable
+    RequestId inFlight(int correlationId) {
         ArrayDeque<Call> same = byId.get(correlationId);
         return same == null ? null : same.element().exchange().id();
     }
@@ -137,7 +140,7 @@ final class ExchangeMatcher {
 
     private void limitInFlight() {
         if (!responses.isSeen() && (isOneWay || (calls.size() > ONE_WAY_REQUESTS && responses.isAcknowledgedAhead()))) {
-            finish(Kind.REQUESTS_ONLY);
+            finish(Kind.REQUESTS_ONLY, now);
         }
         while (calls.size() > MAX_IN_FLIGHT || inFlightBytes > MAX_IN_FLIGHT_BYTES) {
             abandon(removeOldest(), responses.isSeen() ? Kind.RESPONSE_MISSING : Kind.REQUESTS_ONLY);
@@ -210,7 +213,7 @@ final class ExchangeMatcher {
         }
         String detail = "response of " + size + " bytes"
                 + (id.isPresent() ? " with correlation id " + id.getAsInt() : "") + " matches no request";
-        events.report(new CaptureEvent(Kind.UNMATCHED_RESPONSE, time, client, broker, detail, size, id));
+        events.report(new CaptureEvent(Kind.UNMATCHED_RESPONSE, time, client, broker, detail, size, id, Duration.ZERO));
     }
 
     /** Returns whether four bytes are a correlation id, and not the start of a SASL token whose request was lost. */
@@ -226,7 +229,7 @@ final class ExchangeMatcher {
     }
 
     void report(Kind kind, Instant time, String detail, long bytes) {
-        events.report(new CaptureEvent(kind, time, client, broker, detail, bytes, OptionalInt.empty()));
+        events.report(new CaptureEvent(kind, time, client, broker, detail, bytes, OptionalInt.empty(), Duration.ZERO));
     }
 
     private Call removeOldest() {
@@ -242,23 +245,32 @@ final class ExchangeMatcher {
     }
 
     private void abandon(Call call, Kind outcome) {
+        abandon(call, outcome, now);
+    }
+
+    private void abandon(Call call, Kind outcome, Instant end) {
         if (outcome == Kind.REQUESTS_ONLY && !isOneWay) {
             isOneWay = true;
             events.count(Loss.REQUESTS_ONLY, 1);
         }
         call.conversation().abandon(call.exchange());
-        events.add(CaptureEvent.of(outcome, call.exchange()));
+        // A response that the capture lacks may have arrived at any time.
+        boolean isUnknown = outcome == Kind.RESPONSE_MISSING || outcome == Kind.REQUESTS_ONLY;
+        events.add(
+                isUnknown
+                        ? CaptureEvent.of(outcome, call.exchange())
+                        : CaptureEvent.unanswered(outcome, call.exchange(), end));
     }
 
-    /** Reports all in-flight requests, and returns whether any of them has the given outcome. */
-    boolean finish(Kind outcome) {
+    /** Reports all requests that are in flight at {@code end}, and returns whether any of them has the given outcome. */
+    boolean finish(Kind outcome, Instant end) {
         boolean hasOutcome = false;
         while (!calls.isEmpty()) {
             Call call = removeOldest();
             Kind kind =
                     !responses.isSeen() ? Kind.REQUESTS_ONLY : call.gaps() != gaps ? Kind.RESPONSE_MISSING : outcome;
             hasOutcome |= kind == outcome;
-            abandon(call, kind);
+            abandon(call, kind, end);
         }
         return hasOutcome;
     }

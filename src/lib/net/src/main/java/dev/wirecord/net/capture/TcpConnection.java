@@ -137,7 +137,7 @@ final class TcpConnection {
             connectArrival = now;
         } else if (connectTime != null && !isConnect) {
             if (side == 1 && segment.has(TcpSegment.RST)) {
-                reportConnect(Kind.CONNECTION_REFUSED, segment.time(), "connection refused");
+                reportRefused(segment.time());
             }
             connectTime = null;
         }
@@ -152,16 +152,20 @@ final class TcpConnection {
         }
     }
 
-    private void reportConnect(Kind kind, Instant time, String detail) {
-        events.addIfBrokerPort(endpoints[1].port(), CaptureEvent.of(kind, time, endpoints[0], endpoints[1], detail, 0));
-        connectTime = null;
+    private void reportRefused(Instant time) {
+        events.addIfBrokerPort(
+                endpoints[1].port(),
+                CaptureEvent.of(Kind.CONNECTION_REFUSED, time, endpoints[0], endpoints[1], "connection refused", 0));
         // The reset of a refused connection is not reported a second time.
-        close = kind == Kind.CONNECTION_REFUSED ? new Close(1, false, true, time, lastArrival) : close;
+        close = new Close(1, false, true, time, lastArrival);
     }
 
-    private void reportNoReply() {
+    private void reportNoReply(CaptureTime now) {
         if (connectTime != null) {
-            reportConnect(Kind.CONNECT_NO_REPLY, connectTime, "no reply to the connection attempt");
+            Instant end = connectTime.plusMillis(now.millis() - connectArrival.millis());
+            events.addIfBrokerPort(
+                    endpoints[1].port(), CaptureEvent.noReply(connectTime, end, endpoints[0], endpoints[1]));
+            connectTime = null;
         }
     }
 
@@ -177,7 +181,7 @@ final class TcpConnection {
     void onTimer(CaptureTime now) {
         hasTimer = false;
         if (connectTime != null && now.isAfter(connectArrival, RETRANSMISSION_MILLIS)) {
-            reportNoReply();
+            reportNoReply(now);
         }
         if (kafka != null) {
             // Time in the reorder queue is not silence of the sender, so it must not settle a search.
@@ -278,7 +282,7 @@ final class TcpConnection {
         if (receiver == null) {
             return;
         }
-        reportNoReply();
+        reportNoReply(now);
         deliver(receiver, now, true);
         for (int side = 0; side < 2; side++) {
             if (!directions[side].isDrained()) {
@@ -287,7 +291,7 @@ final class TcpConnection {
         }
         receiver.flush(now);
         if (close == null) {
-            receiver.finish(outcome);
+            receiver.finish(outcome, lastTime.plusMillis(now.millis() - lastArrival.millis()));
         } else {
             receiver.finish(close.side(), close.isReset(), close.time());
         }

@@ -61,6 +61,96 @@ class CaptureEventsTest {
         assertEquals(List.of(), listing.warnings());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 20", "0, 17", "1, 17"})
+    void aRequestWaitsUntilItsConnectionEnds(int side, int flags) {
+        TcpScript script = inFlight().flags(side, 30_001, flags);
+        script.packets.addAll(new TcpScript(40001, 9092, 1, 1).connect(60_000).packets);
+
+        assertEquals(Duration.ofSeconds(30), Listing.of(script).events().get(0).waitTime());
+    }
+
+    @Test
+    void requestsAndConnectionAttemptsWaitUntilTheCaptureEnds() {
+        TcpScript script = inFlight();
+        script.packets.addAll(new TcpScript(40001, 9092, 1, 1).flags(CLIENT, 4_001, SYN).packets);
+        script.packets.addAll(new TcpScript(40002, 9092, 1, 1).connect(7_001).packets);
+
+        assertEquals(
+                List.of("END_OF_CAPTURE PT7S", "CONNECT_NO_REPLY PT3S"),
+                Listing.of(script).events().stream()
+                        .map(event -> event.kind() + " " + event.waitTime())
+                        .toList());
+    }
+
+    @Test
+    void aResponseThatWasNotCapturedHasNoWaitTime() {
+        TcpScript script =
+                inFlight().send(BROKER, 2, heartbeatResponse(1)).lost().flags(CLIENT, 30_000, ACK);
+
+        CaptureEvent event = Listing.of(script).events().stream()
+                .filter(each -> each.exchange().isPresent())
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(Kind.RESPONSE_MISSING, event.kind());
+        assertEquals(Duration.ZERO, event.waitTime());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 100})
+    void aRefusalIsReportedIfItsPortIsAdvertisedEarlierOrLater(long refusalMillis) {
+        byte[] brokers = TestFrames.concat(
+                TestFrames.int32(1), TestFrames.int32(7), TestFrames.string("kafka"), TestFrames.int32(29092));
+        TcpScript script = new TcpScript()
+                .connect(10)
+                .send(CLIENT, 11, TestFrames.request(3, 0, 1, "app", TestFrames.int32(0)))
+                .send(BROKER, 13, TestFrames.frame(TestFrames.int32(1), brokers, TestFrames.int32(0)));
+        for (int port : new int[] {29092, 5432}) {
+            TcpScript refused = new TcpScript(40001, port, 1, 0)
+                    .flags(CLIENT, refusalMillis, SYN)
+                    .flags(BROKER, refusalMillis, RST | ACK);
+            script.packets.addAll(refusalMillis == 0 ? 0 : script.packets.size(), refused.packets);
+        }
+
+        Listing listing = Listing.of(script);
+
+        assertEquals(List.of("1 in 2 ms", "CONNECTION_REFUSED: connection refused"), listing.lines());
+        assertEquals("192.0.2.2:29092", listing.events().get(1).broker());
+        assertEquals(List.of("1 connection attempt failed on ports without Kafka traffic."), listing.warnings());
+    }
+
+    /** The alerts are those of RFC 8446, section 6; 1603.. is the start of a ServerHello. */
+    @ParameterizedTest
+    @CsvSource({
+        "29092, '', 1, TLS_HANDSHAKE_CLOSED: the broker closed the connection without a response to the TLS handshake",
+        "29092, 15030300020246, 1, TLS_ALERT: TLS alert protocol_version from the broker",
+        "29092, 15030300020100, 1, ''",
+        "29092, 160303000402000000, 1, ''",
+        "29092, '', 0, ''",
+        "443, '', 1, ''"
+    })
+    void aFailedTlsHandshakeIsReported(int port, String response, int closer, String expected) {
+        TcpScript script = new TcpScript(40000, port, 1000, 5000)
+                .connect(0)
+                .send(CLIENT, 1, TestFrames.hex("160301000401000000"))
+                .send(BROKER, 2, TestFrames.hex(response))
+                .flags(closer, 3, FIN | ACK)
+                .flags(1 - closer, 4, FIN | ACK);
+
+        assertEquals(expected, String.join("\n", Listing.of(script).lines()));
+    }
+
+    @Test
+    void aTlsResponseToAPlaintextRequestIsNotAMalformedFrame() {
+        Listing listing = Listing.of(
+                inFlight().send(BROKER, 2, TestFrames.hex("15030300020250")).flags(BROKER, 3, FIN | ACK));
+
+        assertEquals(
+                List.of("TLS_RESPONSE: TLS response to a plaintext request", "1 CLOSED_BY_BROKER"), listing.lines());
+        assertEquals(List.of(), listing.warnings());
+    }
+
     @Test
     void aResponseWithAnUnknownCorrelationIdIsReported() {
         Listing listing = Listing.of(inFlight().send(BROKER, 3, heartbeatResponse(7)));
