@@ -42,12 +42,15 @@ enum ExplainMode {
             Map.entry("--only", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--broker", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--group", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--client", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--errors", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--summary", Set.of(SUMMARY)),
             Map.entry("--site", Set.of(PAGE)),
             Map.entry("--without-values", Set.of(PAGE)));
 
     /** Misuse of these is a usage error. Earlier releases ignored the others, so scripts that pass them only get a warning. */
-    private static final Set<String> STRICT = Set.of("--broker", "--group", "--summary", "--site");
+    private static final Set<String> STRICT =
+            Set.of("--broker", "--group", "--client", "--errors", "--summary", "--site");
 
     private final String subject;
 

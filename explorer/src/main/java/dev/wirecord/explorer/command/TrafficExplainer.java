@@ -131,7 +131,7 @@ final class TrafficExplainer {
                 if (entry == null) {
                     break;
                 }
-                ExchangeDetails details = selector.inspect(entry.exchange(), entry.outcome());
+                ExchangeDetails details = selector.inspect(entry.exchange(), entry.outcome(), entry.waitTime());
                 total++;
                 hasSelectedApi |= selector.filter().matchesApis(details);
                 if (selector.matches(details)) {

@@ -10,6 +10,7 @@ import dev.wirecord.explorer.inspect.ExchangeOutcome;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.kafka.MetadataResponse;
+import java.time.Duration;
 
 /** Inspects and filters exchanges. It learns topic ids from all of them, because filters usually hide Metadata. Thread-safe. */
 public final class ExchangeSelector {
@@ -26,9 +27,9 @@ public final class ExchangeSelector {
     }
 
     /** Returns the details of the next exchange. */
-    public ExchangeDetails inspect(Exchange exchange, ExchangeOutcome outcome) {
+    public ExchangeDetails inspect(Exchange exchange, ExchangeOutcome outcome, Duration waitTime) {
         records.learnTopicIds(exchange);
-        return inspector.inspect(exchange, outcome);
+        return inspector.inspect(exchange, outcome, waitTime);
     }
 
     /** Learns the topic ids of a Metadata response before its exchange is inspected. */

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +34,9 @@ public abstract class SavedConversation implements Closeable {
      *
      * @param exchange the request and its response, if any
      * @param outcome how it ended
+     * @param waitTime how long a request without a response was in flight; zero if that is unknown
      */
-    public record Entry(Exchange exchange, ExchangeOutcome outcome) {}
+    public record Entry(Exchange exchange, ExchangeOutcome outcome, Duration waitTime) {}
 
     private @Nullable MalformedMessageException corruption;
 
@@ -131,7 +133,7 @@ public abstract class SavedConversation implements Closeable {
 
         @Override
         Optional<Entry> read(Predicate<ConnectionEvent> listener) throws IOException {
-            return recording.next().map(exchange -> new Entry(exchange, ExchangeOutcome.of(exchange)));
+            return recording.next().map(exchange -> new Entry(exchange, ExchangeOutcome.of(exchange), Duration.ZERO));
         }
 
         @Override
@@ -177,7 +179,7 @@ public abstract class SavedConversation implements Closeable {
                 CaptureEvent event = next.get();
                 Exchange exchange = event.exchange().orElse(null);
                 if (exchange != null) {
-                    return Optional.of(new Entry(exchange, outcome(event.kind(), exchange)));
+                    return Optional.of(new Entry(exchange, outcome(event.kind(), exchange), event.waitTime()));
                 }
                 if (!listener.test(new ConnectionEvent(
                         event.kind().name(), event.time(), event.client(), event.broker(), event.detail()))) {

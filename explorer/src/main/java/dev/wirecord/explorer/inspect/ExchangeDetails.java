@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The properties of an exchange that listings, summaries and pages show. It holds no frames and no secrets.
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param requestBytes the request's size on the wire, with its size prefix
  * @param responseBytes the response's size on the wire; empty without a response
  * @param latency the time from request to response; empty without a response
+ * @param waitTime how long a request without a response was in flight; zero if that is unknown
  * @param errors the errors in the response
  * @param topics the topic names, or ids in base64 where the name is unknown
  * @param groups the group ids
@@ -39,11 +42,31 @@ public record ExchangeDetails(
         int requestBytes,
         Optional<Integer> responseBytes,
         Optional<Duration> latency,
+        Duration waitTime,
         List<KafkaError> errors,
         List<String> topics,
         List<String> groups,
         ExchangeOutcome outcome,
         List<Problem> problems) {
+
+    /** Shorter waits are not remarked on: they are normal when a client closes or the capture ends. */
+    private static final Duration NOTABLE_WAIT = Duration.ofSeconds(1);
+
+    /** Returns whether the response has an error code or is missing. */
+    public boolean isFailure() {
+        return !errors.isEmpty() || outcome.lacksResponse();
+    }
+
+    /** Returns why there is no response, and after how long; an empty string if there is one or the reason is unknown. */
+    public String outcomeText() {
+        return waitTime.compareTo(NOTABLE_WAIT) < 0
+                ? outcome.reason()
+                : String.format(
+                        Locale.ROOT,
+                        "%s after %,.1f s",
+                        outcome.reason(),
+                        TimeUnit.MILLISECONDS.convert(waitTime) / 1e3);
+    }
 
     /** Returns the API and version, as in {@code Produce v9}. */
     public String apiVersion() {
@@ -57,7 +80,7 @@ public record ExchangeDetails(
             remarks.add(problem.message());
         }
         if (!outcome.reason().isEmpty()) {
-            remarks.add(outcome.reason());
+            remarks.add(outcomeText());
         }
         return remarks;
     }

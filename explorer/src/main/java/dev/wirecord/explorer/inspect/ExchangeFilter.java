@@ -12,19 +12,34 @@ import java.util.stream.Stream;
  * @param brokers node ids, hosts, or addresses as {@code host:port}
  * @param topics topic names, or topic ids in base64
  * @param groups group ids
+ * @param clients client ids, hosts, or addresses as {@code host:port}
+ * @param onlyFailures whether to select only exchanges with an error code or without their response
  */
-public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<String> topics, Set<String> groups) {
+public record ExchangeFilter(
+        Set<Integer> apiKeys,
+        Set<String> brokers,
+        Set<String> topics,
+        Set<String> groups,
+        Set<String> clients,
+        boolean onlyFailures) {
 
     /** Adds the expanded form of each IPv6 address. */
     public ExchangeFilter {
-        brokers = brokers.stream()
-                .flatMap(broker -> Stream.of(broker, BrokerName.expandIpv6(broker)))
+        brokers = withExpandedIpv6(brokers);
+        clients = withExpandedIpv6(clients);
+    }
+
+    private static Set<String> withExpandedIpv6(Set<String> addresses) {
+        return addresses.stream()
+                .flatMap(address -> Stream.of(address, BrokerName.expandIpv6(address)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether an exchange is selected; the inspector resolves the filter's topic ids. */
     public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {
         return matchesApis(exchange)
+                && (!onlyFailures || exchange.isFailure())
+                && (clients.isEmpty() || matchesClients(exchange))
                 && (brokers.isEmpty() || matches(exchange.broker()))
                 && (topics.isEmpty()
                         || topics.stream().map(inspector::resolveTopic).anyMatch(exchange.topics()::contains))
@@ -39,6 +54,12 @@ public record ExchangeFilter(Set<Integer> apiKeys, Set<String> brokers, Set<Stri
     /** Returns whether an exchange meets the group criterion, whatever the others are. */
     public boolean matchesGroups(ExchangeDetails exchange) {
         return groups.isEmpty() || !Collections.disjoint(groups, exchange.groups());
+    }
+
+    private boolean matchesClients(ExchangeDetails exchange) {
+        return clients.contains(exchange.clientId())
+                || clients.contains(exchange.client())
+                || clients.contains(BrokerName.hostOf(exchange.client()));
     }
 
     private boolean matches(BrokerName broker) {

@@ -13,6 +13,7 @@ import dev.wirecord.explain.MessageTree;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.MetadataResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +64,11 @@ public final class ExchangeInspector {
 
     /** Inspects an exchange whose outcome is not known from elsewhere. */
     public ExchangeDetails inspect(Exchange exchange) {
-        return inspect(exchange, ExchangeOutcome.of(exchange));
+        return inspect(exchange, ExchangeOutcome.of(exchange), Duration.ZERO);
     }
 
-    /** Inspects an exchange. */
-    public synchronized ExchangeDetails inspect(Exchange exchange, ExchangeOutcome outcome) {
+    /** Inspects an exchange; {@code waitTime} is how long it was in flight if it has no response, or zero if that is unknown. */
+    public synchronized ExchangeDetails inspect(Exchange exchange, ExchangeOutcome outcome, Duration waitTime) {
         ApiDecoder decoder = decoders.of(exchange);
         // Names come from redacted frames: with a corrupt length, a string can extend into a secret.
         Inspection inspection =
@@ -86,6 +87,7 @@ public final class ExchangeInspector {
                 wireSize(exchange.frame()),
                 exchange.answer().map(ExchangeInspector::wireSize),
                 exchange.latency(),
+                waitTime,
                 inspection.errors,
                 inspection.names.topics(),
                 inspection.names.groups(),

@@ -112,8 +112,7 @@ public final class TimelinePages implements Closeable {
     public void add(Exchange exchange, ExchangeDetails details) throws IOException {
         summarizer.add(exchange, details);
         if (entries.size() >= limits.exchanges() + failures) {
-            boolean isFailure = !details.errors().isEmpty() || details.outcome().lacksResponse();
-            if (!isFailure || failures >= limits.failures()) {
+            if (!details.isFailure() || failures >= limits.failures()) {
                 omitted++;
                 return;
             }
@@ -132,8 +131,7 @@ public final class TimelinePages implements Closeable {
         brokers.add(broker.address().isEmpty() ? List.of() : List.of(broker.address()), any -> broker.text(), keys);
         topics.add(details.topics(), NameText::of, keys);
         groups.add(details.groups(), NameText::of, keys);
-        Stream<String> reason =
-                details.outcome().lacksResponse() ? Stream.of(details.outcome().reason()) : Stream.empty();
+        Stream<String> reason = details.outcome().lacksResponse() ? Stream.of(details.outcomeText()) : Stream.empty();
         return new RowLabels(
                 broker.text(),
                 NameText.abbreviate(NameText.of(details.topics(), details.groups())),

@@ -6,6 +6,7 @@ import dev.wirecord.explorer.conversation.ExchangeText;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.ExchangeOutcome;
 import dev.wirecord.explorer.text.VisibleText;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Buffers the lines or JSON of exchanges, because a write per line would dominate a long listing. Not thread-safe. */
@@ -53,7 +54,7 @@ public final class ExchangePrinter {
     /** Returns a consumer for a live listing, which prints each selected exchange at once. */
     public Consumer<Exchange> live(ExchangeSelector selector) {
         return exchange -> {
-            ExchangeDetails details = selector.inspect(exchange, ExchangeOutcome.of(exchange));
+            ExchangeDetails details = selector.inspect(exchange, ExchangeOutcome.of(exchange), Duration.ZERO);
             if (selector.matches(details)) {
                 print(exchange, details);
                 flush();

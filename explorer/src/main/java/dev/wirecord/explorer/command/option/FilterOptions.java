@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** The options that select exchanges by broker, topic and group. {@code mock} lacks them, because its --topic creates topics. */
+/** The options that select exchanges by broker, topic, group, client and outcome. {@code mock} lacks them, because its --topic creates topics. */
 public final class FilterOptions {
 
     @Option(
@@ -25,12 +25,22 @@ public final class FilterOptions {
     @Option(names = "--group", paramLabel = "ID", description = "Show only requests for this group. Repeatable.")
     private List<String> groups = List.of();
 
+    @Option(
+            names = "--client",
+            paramLabel = "CLIENT",
+            description = "Show only requests from this client: a client id, HOST or HOST:PORT. Repeatable.")
+    private List<String> clients = List.of();
+
+    @Option(names = "--errors", description = "Show only requests with an error code or without their response.")
+    private boolean errors;
+
     /** Returns the values of --topic. */
     public List<String> topics() {
         return topics;
     }
 
     ExchangeFilter filter(Set<Integer> apiKeys) {
-        return new ExchangeFilter(apiKeys, Set.copyOf(brokers), Set.copyOf(topics), Set.copyOf(groups));
+        return new ExchangeFilter(
+                apiKeys, Set.copyOf(brokers), Set.copyOf(topics), Set.copyOf(groups), Set.copyOf(clients), errors);
     }
 }

@@ -1,0 +1,62 @@
+package dev.wirecord.explorer.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** The options --errors and --client, and the wait of a request without a response. */
+class FailureFiltersTest {
+
+    private static final int FIN = 17;
+
+    private final TestCapture capture = new TestCapture();
+
+    FailureFiltersTest() {
+        HeartbeatRequestData request = new HeartbeatRequestData().setGroupId("billing");
+        HeartbeatResponseData error = new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code());
+        capture.connect("healthy", 2).call(10, 12, 4, request, new HeartbeatResponseData());
+        capture.connect("fenced", 2)
+                .call(20, 22, 4, request, new HeartbeatResponseData())
+                .call(30, 32, 4, request, error);
+        capture.connect("stuck", 3).request(40, 4, request).send(30_040, true, FIN);
+    }
+
+    @Test
+    void errorsSelectsErrorCodesAndMissingResponses() {
+        assertEquals(List.of("\"fenced\"", "\"stuck\""), capture.column("clientId", "--errors"));
+    }
+
+    @Test
+    void clientSelectsByIdHostOrAddress() {
+        assertEquals(
+                List.of("\"healthy\"", "\"stuck\""),
+                capture.column("clientId", "--client", "healthy", "--client", "192.0.2.1:40002"));
+        assertEquals(4, capture.column("clientId", "--client", "192.0.2.1").size());
+        assertEquals(List.of(), capture.column("clientId", "--client", "192.0.2.2"));
+        capture.convertToIpv6();
+        assertEquals(4, capture.column("clientId", "--client", "2001:db8::1").size());
+    }
+
+    @Test
+    void bothFiltersMustMatchAndApplyToTheSummary() {
+        assertEquals(List.of("[\"UNKNOWN_MEMBER_ID\"]"), capture.column("errors", "--errors", "--client", "fenced"));
+        assertEquals(
+                1,
+                capture.explain("--summary", "--json", "--errors", "--client", "fenced")
+                        .json()
+                        .get("requests")
+                        .asInt());
+    }
+
+    @Test
+    void aLineSaysHowLongItsRequestWaited() {
+        String line = capture.explain("--client", "stuck").out();
+
+        assertTrue(line.endsWith("[connection closed by the client after 30.0 s]\n"), line);
+    }
+}
