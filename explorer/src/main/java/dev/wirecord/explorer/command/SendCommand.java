@@ -78,7 +78,10 @@ public final class SendCommand implements Callable<Integer> {
     @SuppressWarnings("UnusedVariable") // picocli reads it
     private HelpOption help;
 
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = "The broker.")
+    @Parameters(
+            index = "0",
+            paramLabel = "HOST:PORT",
+            description = "The broker, or a comma-separated list of bootstrap servers to try in turn.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private String address;
 
@@ -115,7 +118,7 @@ public final class SendCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "30",
-            description = "The connect timeout and the request timeout. Default: ${DEFAULT-VALUE}.")
+            description = "The connect timeout for each server, and the request timeout. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // picocli always sets it
     private BigDecimal timeout;
 

@@ -13,9 +13,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /** A connection to a broker that sends requests by their schema, without records. */
 public final class Broker implements AutoCloseable {
@@ -31,18 +34,49 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Connects and authenticates.
+     * Connects and authenticates. Of several comma-separated bootstrap servers, it uses the first for which both succeed.
      *
      * @throws IllegalArgumentException if the address, user name or password is invalid
      * @throws IOException if a key store or trust store cannot be read
-     * @throws BrokerException if connecting fails
+     * @throws BrokerException if connecting fails for every server
      */
     public static Broker connect(BrokerAddress address) throws IOException {
         ClientSecurity security = ClientSecurity.ofClient(null, address.tls(), address.credentials(), warning -> {});
         return security.connect(address.address(), address.timeout());
     }
 
-    static Broker connect(String address, Duration timeout, ClientSecurity security) {
+    static Broker connect(String bootstrapServers, Duration timeout, ClientSecurity security) {
+        List<String> addresses = Stream.of(bootstrapServers.split(",", -1))
+                .map(String::strip)
+                .filter(address -> !address.isEmpty())
+                .distinct()
+                .toList();
+        if (addresses.size() < 2) {
+            return connectTo(addresses.isEmpty() ? bootstrapServers : addresses.get(0), timeout, security);
+        }
+        // An invalid address is an error even if an earlier server works.
+        addresses.forEach(KafkaConnection::to);
+        List<BrokerException> failures = new ArrayList<>();
+        for (String address : addresses) {
+            try {
+                Broker broker = connectTo(address, timeout, security);
+                failures.forEach(failure -> security.warnings.accept(failure.getMessage() + " Using " + address + "."));
+                return broker;
+            } catch (BrokerException e) {
+                failures.add(e);
+            }
+        }
+        StringBuilder message = new StringBuilder("All " + addresses.size() + " bootstrap servers failed.");
+        for (int i = 0; i < failures.size(); i++) {
+            message.append(" (")
+                    .append(i + 1)
+                    .append(") ")
+                    .append(failures.get(i).getMessage());
+        }
+        throw new BrokerException(message.toString(), failures.get(0));
+    }
+
+    private static Broker connectTo(String address, Duration timeout, ClientSecurity security) {
         KafkaConnectionBuilder builder = KafkaConnection.to(address)
                 .clientId(security.clientId)
                 .connectTimeout(timeout)

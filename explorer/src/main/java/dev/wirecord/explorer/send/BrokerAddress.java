@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A broker's address and connection settings.
  *
- * @param address host and port, as in {@code localhost:9092}
+ * @param address host and port, as in {@code localhost:9092}, or a comma-separated list of bootstrap servers
  * @param timeout the connect timeout, and the timeout of each request
  * @param tls enables TLS, or null
  * @param credentials enables SASL, or null

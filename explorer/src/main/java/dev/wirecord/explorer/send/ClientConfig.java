@@ -16,40 +16,45 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** A client properties file, for Kafka's tools or for librdkafka. It tracks which configs were read, so that none is ignored silently. */
 final class ClientConfig {
 
-    private static final int MAX_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     /** Matches the configs that only librdkafka has. */
     private static final Pattern LIBRDKAFKA = Pattern.compile("(?m)^\\s*(sasl\\.(mechanisms|username|password)"
             + "|ssl\\.(ca|certificate|key)\\.(location|pem)|enable\\.ssl\\.certificate\\.verification)\\s*=");
 
     private static final Pattern JAVA_ONLY = Pattern.compile("(?m)^\\s*(sasl\\.jaas\\.config|ssl\\.truststore\\.)");
-    private static final Pattern PROVIDER_VARIABLE = Pattern.compile("\\$\\{[^}:]+:[^}]*}");
+    private static final Pattern COMMENT = Pattern.compile("(?md)^#[^\\r\\n]*");
 
     private final String file;
     private final Map<String, String> values;
+    private final boolean isLibrdkafka;
+    private final Consumer<String> warnings;
     private final Set<String> used = new HashSet<>();
 
-    private ClientConfig(String file, Map<String, String> values) {
+    private ClientConfig(String file, Map<String, String> values, boolean isLibrdkafka, Consumer<String> warnings) {
         this.file = file;
         this.values = values;
+        this.isLibrdkafka = isLibrdkafka;
+        this.warnings = warnings;
     }
 
     /** Returns an empty config, for when no file is given. */
     static ClientConfig none() {
-        return new ClientConfig("", Map.of());
+        return new ClientConfig("", Map.of(), false, warning -> {});
     }
 
     /**
      * Reads a file. With librdkafka's names it is UTF-8 without escapes, as for {@code kcat -F}. Otherwise it is a Java
      * properties file in ISO 8859-1, as for Kafka's tools, unless it has a byte order mark.
      */
-    static ClientConfig read(Path file) throws IOException {
+    static ClientConfig read(Path file, Consumer<String> warnings) throws IOException {
         FileArgument.requireNotDirectory(file);
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
@@ -63,8 +68,16 @@ final class ClientConfig {
         text = hasMark ? decode(file, bytes) : text;
         boolean isLibrdkafka =
                 LIBRDKAFKA.matcher(text).find() && !JAVA_ONLY.matcher(text).find();
-        return new ClientConfig(
-                file.toString(), isLibrdkafka ? lines(file, decode(file, bytes)) : properties(file, text));
+        // librdkafka skips comments in any encoding.
+        byte[] uncommented =
+                hasMark ? bytes : COMMENT.matcher(text).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
+        Map<String, String> values = isLibrdkafka ? lines(file, decode(file, uncommented)) : properties(file, text);
+        return new ClientConfig(file.toString(), values, isLibrdkafka, warnings);
+    }
+
+    /** Returns whether the file has librdkafka's names, and none of those that only Java clients have. */
+    boolean isLibrdkafka() {
+        return isLibrdkafka;
     }
 
     private static String decode(Path file, byte[] bytes) {
@@ -113,12 +126,16 @@ final class ClientConfig {
     Optional<String> raw(String name) {
         used.add(name);
         String value = values.get(name);
-        if (value != null
-                && values.containsKey("config.providers")
-                && PROVIDER_VARIABLE.matcher(value).find()) {
-            throw error(name + " refers to a config provider, but config.providers is not supported.");
+        try {
+            return value == null ? Optional.empty() : Optional.of(new ConfigProviders(values).resolve(value));
+        } catch (ConfigProviders.UnresolvedException e) {
+            throw error(name + " refers to a config provider, but " + e.getMessage() + ".");
         }
-        return Optional.ofNullable(value);
+    }
+
+    /** Returns whether a config has a value, without marking it as read. */
+    boolean has(String name) {
+        return !values.getOrDefault(name, "").isEmpty();
     }
 
     /** Returns a config's value, unless it is absent or empty. */
@@ -136,6 +153,17 @@ final class ClientConfig {
         return set.stream().findFirst();
     }
 
+    /** Returns the first of several alternative configs that is set, and warns about the others. */
+    Optional<String> firstOf(String... names) {
+        List<String> all = List.of(names);
+        Optional<String> first = all.stream().filter(this::has).findFirst();
+        first.ifPresent(name -> {
+            used.add(name);
+            ignore(all::contains, name + " is set");
+        });
+        return first;
+    }
+
     /** Returns a config that {@code reason}, such as {@code sasl.mechanism=PLAIN}, requires. */
     String require(String name, String reason) {
         return get(name).orElseThrow(() -> error(name + " is required with " + reason + "."));
@@ -150,6 +178,22 @@ final class ClientConfig {
                 .toList();
         used.addAll(unread);
         return unread;
+    }
+
+    /** Warns that the matching configs that were not read yet have no effect. */
+    void ignore(Predicate<String> names, String reason) {
+        warnIgnored(takeUnread(names), reason);
+    }
+
+    void warnIgnored(List<String> names, String reason) {
+        if (!names.isEmpty()) {
+            warn("ignoring " + String.join(", ", names) + ", because " + reason + ".");
+        }
+    }
+
+    /** Reports a warning, which must not quote a secret. */
+    void warn(String message) {
+        warnings.accept(describe(message));
     }
 
     /** Returns a value for an error. A stray backslash joins the next line to it, and that may have a password. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +19,7 @@ public final class ClientSecurity {
     final boolean hasKey;
     final @Nullable Credentials credentials;
     final String clientId;
+    final Consumer<String> warnings;
 
     /** Whether hints should name configs instead of options. */
     final boolean hasFile;
@@ -31,9 +31,10 @@ public final class ClientSecurity {
             boolean authenticates,
             Consumer<String> warnings)
             throws IOException {
-        ClientConfig config = file == null ? ClientConfig.none() : ClientConfig.read(file);
+        ClientConfig config = file == null ? ClientConfig.none() : ClientConfig.read(file, warnings);
         String protocol = protocol(config);
         String unused = "security.protocol is " + protocol;
+        this.warnings = warnings;
         hasFile = file != null;
         clientId = config.get("client.id").orElse("wirecord");
         if (tlsOptions != null || protocol.endsWith("SSL")) {
@@ -44,25 +45,19 @@ public final class ClientSecurity {
         } else {
             tls = null;
             hasKey = false;
-            ignore(config, TlsConfigs::isTls, unused, warnings);
+            config.ignore(TlsConfigs::isTls, unused);
         }
         if (authenticates && saslOptions == null && protocol.startsWith("SASL")) {
             credentials = SaslConfigs.credentials(config);
         } else {
             credentials = saslOptions;
             String reason = saslOptions != null ? "--sasl is given" : unused;
-            ignore(
-                    config,
-                    SaslConfigs::isSasl,
-                    authenticates ? reason : "clients authenticate through the proxy",
-                    warnings);
+            config.ignore(SaslConfigs::isSasl, authenticates ? reason : "clients authenticate through the proxy");
         }
-        List<String> unsupported = config.takeUnread(
-                name -> TlsConfigs.isTls(name) || SaslConfigs.isSasl(name) || name.startsWith("security."));
-        if (!unsupported.isEmpty()) {
-            throw config.error(
-                    String.join(", ", unsupported) + (unsupported.size() == 1 ? " is" : " are") + " not supported.");
+        if (tls == null && credentials == null) {
+            config.ignore("security.providers"::equals, "the connection uses neither TLS nor SASL");
         }
+        UnreadConfigs.report(config);
     }
 
     /**
@@ -71,7 +66,7 @@ public final class ClientSecurity {
      * @param file the client config, or null
      * @param tls enables TLS and overrides the file's stores, or null
      * @param credentials overrides the file's SASL configs, or null
-     * @param warnings receives a line for security configs that have no effect
+     * @param warnings receives a line for security configs that have no effect, and for bootstrap servers that are skipped
      * @throws dev.wirecord.explorer.input.InputException if a security config is invalid or unsupported
      */
     public static ClientSecurity ofClient(
@@ -104,12 +99,5 @@ public final class ClientSecurity {
                     + ClientConfig.shown(value) + ".");
         }
         return protocol;
-    }
-
-    private static void ignore(ClientConfig config, Predicate<String> names, String reason, Consumer<String> warnings) {
-        List<String> ignored = config.takeUnread(names);
-        if (!ignored.isEmpty()) {
-            warnings.accept(config.describe("ignoring " + String.join(", ", ignored) + ", because " + reason + "."));
-        }
     }
 }

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads SASL credentials from a client config. */
@@ -23,7 +21,7 @@ final class SaslConfigs {
     static Credentials credentials(ClientConfig config) throws IOException {
         SaslMechanism mechanism = mechanism(config);
         String reason = "the mechanism " + mechanism;
-        Optional<String> source = config.oneOf(JaasLine.CONFIG, "sasl.username");
+        Optional<String> source = config.firstOf(JaasLine.CONFIG, "sasl.username");
         if (source.isEmpty()) {
             throw config.error(reason + " requires " + JaasLine.CONFIG + ", or sasl.username and sasl.password.");
         }
@@ -39,13 +37,16 @@ final class SaslConfigs {
                     + (jaas.module().endsWith("LoginModule") ? jaas.module() : "something else") + ".");
         }
         Map<String, String> options = jaas.options();
-        Set<String> unsupported = new TreeSet<>(options.keySet());
-        // Both modules ignore serviceName, and user_NAME is for brokers that share the line.
-        unsupported.removeIf(name -> name.matches("username|password|serviceName|user_.*")
-                || (name.equals("tokenauth") && !Boolean.parseBoolean(options.get(name))));
-        if (!unsupported.isEmpty()) {
-            throw config.error(JaasLine.CONFIG + " has unsupported options: " + String.join(", ", unsupported) + ".");
+        if (jaas.module().equals(SCRAM_MODULE) && Boolean.parseBoolean(options.get("tokenauth"))) {
+            throw config.error(JaasLine.CONFIG + " has unsupported options: tokenauth.");
         }
+        // serviceName is for Kerberos, and user_NAME for brokers that share the line.
+        if (!options.keySet().stream()
+                .allMatch(name -> name.matches("username|password|tokenauth|serviceName|user_.*"))) {
+            // Their names are not shown, because they can be part of a password that lacks its quotes.
+            config.warn("ignoring the options of " + JaasLine.CONFIG + " other than username and password.");
+        }
+        config.ignore("sasl.password"::equals, JaasLine.CONFIG + " is set");
         return new Credentials(mechanism, option(config, jaas, "username"), option(config, jaas, "password"));
     }
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.security.Security;
 import java.security.UnrecoverableKeyException;
 import java.util.Arrays;
 import java.util.List;
@@ -31,8 +33,11 @@ final class TlsConfigs {
     private static final String KEY_CONFIGS = "ssl\\.(keystore\\.(location|password|type|key|certificate\\.chain)"
             + "|key\\.(location|password|pem)|certificate\\.(location|pem))";
 
+    private static final String[] STORE_TYPES = {"JKS", "PKCS12", "PEM", "JCEKS"};
+
     private final ClientConfig config;
     private final TlsFiles options;
+    private boolean hasKey;
 
     TlsConfigs(ClientConfig config, TlsFiles options) {
         this.config = config;
@@ -43,31 +48,45 @@ final class TlsConfigs {
         return name.startsWith("ssl.") || name.startsWith("enable.ssl.");
     }
 
-    /** Returns whether the client has a certificate. */
+    /** Returns whether the {@link #context} has a client certificate. */
     boolean hasKey() {
-        return options.own() != null || keyConfig().isPresent();
-    }
-
-    private Optional<String> keyConfig() {
-        return config.oneOf("ssl.keystore.location", "ssl.keystore.key", "ssl.key.location", "ssl.key.pem");
+        return hasKey;
     }
 
     SSLContext context() throws IOException {
-        choice("enable.ssl.certificate.verification", "true");
         try {
-            SSLContext context = instance("ssl.protocol", "TLS", SSLContext::getInstance);
-            context.init(keyManagers(), trustManagers(), null);
+            SSLContext context = newContext();
+            String random = "ssl.secure.random.implementation";
+            context.init(
+                    keyManagers(),
+                    trustManagers(),
+                    config.has(random) ? instance(random, "", SecureRandom::getInstance) : null);
             SSLParameters supported = context.getSupportedSSLParameters();
             SSLParameters enabled = context.getDefaultSSLParameters();
             // Handshakes skip the protocols that the JDK has disabled, as they do in Kafka's clients.
             Optional<String[]> protocols = list("ssl.enabled.protocols", supported.getProtocols());
-            Optional<String[]> ciphers = list("ssl.cipher.suites", supported.getCipherSuites());
+            Optional<String[]> ciphers = config.get("ssl.cipher.suites")
+                    .flatMap(value -> OpenSslCiphers.select(value, enabled.getCipherSuites()))
+                    .or(() -> list("ssl.cipher.suites", supported.getCipherSuites()));
             protocols.ifPresent(enabled::setProtocols);
             ciphers.ifPresent(enabled::setCipherSuites);
             return protocols.isPresent() || ciphers.isPresent() ? new RestrictedContext(context, enabled) : context;
         } catch (GeneralSecurityException e) {
             throw new InputException("Cannot use the TLS keys: " + e.getMessage());
         }
+    }
+
+    private SSLContext newContext() {
+        String provider = config.get("ssl.provider").orElse(null);
+        if (provider == null) {
+            return instance("ssl.protocol", "TLS", SSLContext::getInstance);
+        }
+        if (Security.getProvider(provider) == null) {
+            throw config.error(
+                    "ssl.provider must be installed in this JDK, but was " + ClientConfig.shown(provider) + ".");
+        }
+        return instance(
+                "ssl.protocol", "TLS", protocol -> SSLContext.getInstance(protocol, Security.getProvider(provider)));
     }
 
     private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
@@ -81,15 +100,42 @@ final class TlsConfigs {
         String check = "ssl.endpoint.identification.algorithm";
         boolean skipsHostName = config.raw(check).equals(Optional.of(""))
                 || choice(check, "https", "none").equals("none");
+        if (skipsVerification()) {
+            return AnyHostName.wrap(new TrustManager[] {new AnyCertificate()});
+        }
         return skipsHostName ? AnyHostName.wrap(factory.getTrustManagers()) : factory.getTrustManagers();
+    }
+
+    private boolean skipsVerification() {
+        String name = "enable.ssl.certificate.verification";
+        String value = config.get(name).orElse("true");
+        if (value.matches("(?i)true|t|1")) {
+            return false;
+        }
+        if (!value.matches("(?i)false|f|0")) {
+            throw config.error(name + " must be true or false, but was " + ClientConfig.shown(value) + ".");
+        }
+        // Java clients verify in spite of this config, so their files must not lose that protection.
+        if (!config.isLibrdkafka() || options.trusted() != null) {
+            config.warnIgnored(
+                    List.of(name),
+                    options.trusted() != null ? "--truststore is given" : "the file is for Java clients");
+            return false;
+        }
+        config.warn("the broker's certificate is not verified, because " + name + " is false.");
+        return true;
     }
 
     /** Returns null for the JDK's trust store. */
     private @Nullable KeyStore trustStore() throws IOException, GeneralSecurityException {
-        choice("ssl.truststore.type", "JKS", "PKCS12", "PEM");
-        String name = config.oneOf(
-                        "ssl.truststore.location", "ssl.truststore.certificates", "ssl.ca.location", "ssl.ca.pem")
+        // Java clients reject two sources of their own, and ignore librdkafka's.
+        config.oneOf("ssl.truststore.location", "ssl.truststore.certificates");
+        String name = config.firstOf(
+                        "ssl.truststore.location", "ssl.truststore.certificates", "ssl.ca.pem", "ssl.ca.location")
                 .orElse("");
+        if (name.startsWith("ssl.truststore.")) {
+            choice("ssl.truststore.type", STORE_TYPES);
+        }
         if (name.isEmpty() || config.get(name).equals(Optional.of("probe"))) {
             return null;
         }
@@ -110,6 +156,7 @@ final class TlsConfigs {
         if (own == null) {
             initFromConfig(factory);
         } else {
+            hasKey = true;
             try {
                 factory.init(own.readWithKey(), own.keyPassword());
             } catch (UnrecoverableKeyException e) {
@@ -122,36 +169,59 @@ final class TlsConfigs {
     }
 
     private void initFromConfig(KeyManagerFactory factory) throws IOException, GeneralSecurityException {
-        choice("ssl.keystore.type", "JKS", "PKCS12", "PEM");
-        String key = keyConfig().orElse("");
-        Optional<String> chain =
-                config.oneOf("ssl.keystore.certificate.chain", "ssl.certificate.location", "ssl.certificate.pem");
-        Optional<String> keyPassword = config.get("ssl.key.password");
-        if (chain.isPresent() && (key.isEmpty() || key.equals("ssl.keystore.location"))) {
-            throw config.error(chain.get() + " requires its key in ssl.keystore.key, ssl.key.location or ssl.key.pem.");
+        config.oneOf("ssl.keystore.location", "ssl.keystore.key");
+        String key = config.firstOf("ssl.keystore.location", "ssl.keystore.key", "ssl.key.pem", "ssl.key.location")
+                .orElse("");
+        if (key.startsWith("ssl.keystore.")) {
+            choice("ssl.keystore.type", STORE_TYPES);
         }
+        if (!key.isEmpty() && !key.equals("ssl.keystore.location")) {
+            initFromPem(factory, key);
+            return;
+        }
+        if (config.has("ssl.keystore.certificate.chain")) {
+            throw config.error("ssl.keystore.certificate.chain requires its key in ssl.keystore.key.");
+        }
+        config.ignore(name -> name.startsWith("ssl.certificate."), "neither ssl.key.location nor ssl.key.pem is used");
         if (key.isEmpty()) {
             factory.init(null, null);
-        } else if (key.equals("ssl.keystore.location")) {
-            Path path = file(key);
-            Optional<String> storePassword = config.get("ssl.keystore.password");
-            String password = keyPassword.or(() -> storePassword).orElse("");
-            KeyFile store = new KeyFile(path, KeyFile.isPem(path) ? password : storePassword.orElse(null));
-            try {
-                factory.init(store.readWithKey(), password.toCharArray());
-            } catch (UnrecoverableKeyException e) {
-                throw config.error("ssl.key.password must be the password of the key in " + path + ".");
-            }
         } else {
-            String certificates = chain.orElseThrow(() -> config.error(key + " requires its certificate in"
-                    + " ssl.keystore.certificate.chain, ssl.certificate.location or ssl.certificate.pem."));
-            String password = keyPassword.orElse("");
-            KeyStore store = PemText.keyStore(pem(key) + pem(certificates), config.describe(key), password);
-            if (!KeyFile.hasKey(store)) {
-                throw config.error(key + " must have a PEM private key, but has none.");
-            }
-            factory.init(store, password.toCharArray());
+            initFromStore(factory, file(key));
         }
+    }
+
+    private void initFromStore(KeyManagerFactory factory, Path path) throws IOException, GeneralSecurityException {
+        Optional<String> storePassword = config.get("ssl.keystore.password");
+        String password = config.get("ssl.key.password").or(() -> storePassword).orElse("");
+        KeyStore store = new KeyFile(path, KeyFile.isPem(path) ? password : storePassword.orElse(null)).read();
+        hasKey = KeyFile.hasKey(store);
+        if (!hasKey) {
+            config.warnIgnored(List.of("ssl.keystore.location"), path + " has no private key");
+        }
+        // librdkafka opens the key with the store's password, whatever ssl.key.password is.
+        for (String candidate : List.of(password, storePassword.orElse(password))) {
+            try {
+                factory.init(store, candidate.toCharArray());
+                return;
+            } catch (UnrecoverableKeyException e) {
+                // Reported below if the other password fails too.
+            }
+        }
+        throw config.error("ssl.key.password must be the password of the key in " + path + ".");
+    }
+
+    private void initFromPem(KeyManagerFactory factory, String key) throws IOException, GeneralSecurityException {
+        String certificates = config.firstOf(
+                        "ssl.keystore.certificate.chain", "ssl.certificate.pem", "ssl.certificate.location")
+                .orElseThrow(() -> config.error(key + " requires its certificate in"
+                        + " ssl.keystore.certificate.chain, ssl.certificate.location or ssl.certificate.pem."));
+        String password = config.get("ssl.key.password").orElse("");
+        KeyStore store = PemText.keyStore(pem(key) + pem(certificates), config.describe(key), password);
+        if (!KeyFile.hasKey(store)) {
+            throw config.error(key + " must have a PEM private key, but has none.");
+        }
+        factory.init(store, password.toCharArray());
+        hasKey = true;
     }
 
     /** Returns PEM text from a config's value, from the file that it names, or from all files of a directory. */

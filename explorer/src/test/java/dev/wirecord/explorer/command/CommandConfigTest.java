@@ -28,6 +28,8 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
@@ -45,8 +47,13 @@ class CommandConfigTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";
+    private static final String PROVIDERS = "org.apache.kafka.common.config.provider.";
     private static final String ALICE = " required username=\"alice\" password=\"s3cret\";\n";
     private static final String TRUST = "ssl.truststore.type=PEM\nssl.truststore.location=@ca\n";
+    private static final String SASL_SSL =
+            "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=" + PLAIN + ALICE + TRUST;
+    private static final String KCAT =
+            "security.protocol=sasl_ssl\nsasl.mechanisms=PLAIN\nsasl.username=alice\nsasl.password=s3cret\n";
     private static final char[] STORE_PASSWORD = "changeit".toCharArray();
 
     @TempDir
@@ -229,12 +236,21 @@ class CommandConfigTest {
                 "sasl.jaas.config=" + PLAIN + " required; " + PLAIN + " required; | exactly one login module",
                 "sasl.jaas.config=" + SCRAM
                         + " required username=a password=s3cret tokenauth=true; | options: tokenauth.",
-                "config.providers=env~ssl.key.password=${env:s3cret} | ssl.key.password refers to a config provider",
+                "config.providers=env~ssl.keystore.location=@p12~ssl.key.password=${env:s3cret} | ssl.key.password refers to a config provider",
                 "ssl.engine.factory.class=x~ssl.crl.location=y | ssl.crl.location, ssl.engine.factory.class are not supported.",
-                "ssl.trustore.location=x | ssl.trustore.location is not supported.",
-                "enable.ssl.certificate.verification=false | enable.ssl.certificate.verification must be true, but was false.",
+                "ssl.trustore.location=x | ssl.trustore.location is not supported. Did you mean ssl.truststore.location?",
+                "enable.ssl.certificate.verification=no | must be true or false, but was no.",
+                "ssl.curves.list=P-384~ssl.sigalgs.list=x | ssl.curves.list, ssl.sigalgs.list are not supported.",
+                "ssl.providers=fips | ssl.providers is not supported.",
+                "ssl.provider=BCJSSE | ssl.provider must be installed in this JDK, but was BCJSSE.",
+                "ssl.secure.random.implementation=x | must be supported by this JDK, but was x.",
+                "config.providers=e~config.providers.e.class=" + PROVIDERS
+                        + "EnvVarConfigProvider~client.id=${e:s3cret} | it has no value for the variable.",
+                "config.providers=f~config.providers.f.class=" + PROVIDERS
+                        + "FileConfigProvider~config.providers.f.param.allowed.paths=/none~client.id=${f:@ca:s3cret}"
+                        + " | outside config.providers.f.param.allowed.paths.",
                 "ssl.endpoint.identification.algorithm=ldaps | must be https or none, but was ldaps.",
-                "ssl.truststore.type=PKCS11 | ssl.truststore.type must be JKS or PKCS12 or PEM, but was PKCS11.",
+                "ssl.truststore.type=PKCS11~ssl.truststore.location=@ca | must be JKS or PKCS12 or PEM or JCEKS, but was PKCS11.",
                 "ssl.truststore.location=/none | ssl.truststore.location must be a readable file, but was /none.",
                 "ssl.truststore.location=C:\\users | Write a backslash as \\\\.",
                 "ssl.truststore.certificates=x | ssl.truststore.certificates must have at least one PEM certificate",
@@ -242,7 +258,7 @@ class CommandConfigTest {
                 "ssl.cipher.suites=HIGH:!aNULL | ssl.cipher.suites must list names that this JDK supports, but has HIGH:!aNULL.",
                 "ssl.keystore.key=@inlineKey | ssl.keystore.key requires its certificate in",
                 "ssl.keystore.location=@inlineKey | must be a readable file, but was PEM text.",
-                "ssl.certificate.location=@ca | ssl.certificate.location requires its key in",
+                "ssl.keystore.certificate.chain=@inlineCertificate | ssl.keystore.certificate.chain requires its key in",
                 "ssl.key.location=@ca~ssl.certificate.location=@ca | ssl.key.location must have a PEM private key",
                 "ssl.keystore.location=@jks~ssl.keystore.password=changeit | ssl.key.password must be the password of the key",
                 "ssl.keystore.location=@encrypted | has an encrypted key, but its password is not set.",
@@ -258,6 +274,122 @@ class CommandConfigTest {
         assertTrue(err.contains(expected), err);
         assertEquals(1, err.lines().count(), err);
         assertFalse(err.contains("s3cret") || err.contains("-----"), err);
+    }
+
+    @Test
+    void everyDefaultOfKafkasClientIsAccepted() throws Exception {
+        StringBuilder defaults = new StringBuilder();
+        AdminClientConfig.configDef().configKeys().forEach((name, config) -> {
+            if (name.matches("(ssl|sasl|security)\\..*") && config.defaultValue != null) {
+                defaults.append(name + "=" + ConfigDef.convertToString(config.defaultValue, config.type) + "\n");
+            }
+        });
+        Path file = file(defaults + SASL_SSL, ISO_8859_1);
+
+        assertTrue(kafkaConnects(saslTls, file));
+        String warnings = warnings(send(saslTls, file).expect(0));
+        assertTrue(warnings.contains("sasl.kerberos.kinit.cmd") && !warnings.contains(" ssl."), warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sasl.kerberos.service.name=kafka | ignoring sasl.kerberos.service.name, because only Kerberos and OAuth",
+                "sasl.oauthbearer.client.credentials.client.secret=s3cret~sasl.login.read.timeout.ms=1 | only Kerberos",
+                "ssl.client.auth=required~sasl.enabled.mechanisms=PLAIN~security.inter.broker.protocol=SSL | only brokers",
+                "sasl.username=bob~sasl.password=s3cret | ignoring sasl.password, because sasl.jaas.config is set.",
+                "ssl.ca.location=/none | ignoring ssl.ca.location, because ssl.truststore.location is set.",
+                "ssl.keystore.type=PKCS11~ssl.enabled=true | ignoring ssl.enabled, because no such config applies",
+                "ssl.keystore.location=@certificates~ssl.keystore.password=changeit | has no private key.",
+                "sasl.jaas.config=" + PLAIN
+                        + " required debug=true username=alice password=s3cret; | other than username and password."
+            })
+    void aConfigWithoutEffectIsAWarning(String lines, String expected) throws Exception {
+        KeyStore certificates = KeyStore.getInstance("JKS");
+        certificates.load(null, null);
+        certificates.setCertificateEntry(
+                "ca", KeyStore.getInstance(key.store().toFile(), STORE_PASSWORD).getCertificate("broker"));
+        Path store = folder.resolve("certificates.jks");
+        try (OutputStream out = Files.newOutputStream(store)) {
+            certificates.store(out, STORE_PASSWORD);
+        }
+        Path file = file(SASL_SSL + lines.replace('~', '\n').replace("@certificates", path(store)), ISO_8859_1);
+
+        assertTrue(kafkaConnects(saslTls, file));
+        String warnings = warnings(send(saslTls, file).expect(0));
+        assertTrue(warnings.contains(expected), warnings);
+        assertFalse(warnings.contains("s3cret"), warnings);
+    }
+
+    @Test
+    void builtInImplementationsMayBeNamed() throws Exception {
+        assertBothConnect(saslTls, SASL_SSL + """
+                ssl.provider=SunJSSE
+                ssl.secure.random.implementation=SHA1PRNG
+                ssl.engine.factory.class=org.apache.kafka.common.security.ssl.DefaultSslEngineFactory
+                sasl.login.class=org.apache.kafka.common.security.authenticator.DefaultLogin
+                sasl.client.callback.handler.class=org.apache.kafka.common.security.authenticator.SaslClientCallbackHandler
+                """);
+    }
+
+    @Test
+    void kafkasConfigProvidersAreResolved() throws Exception {
+        Path secrets = Files.createDirectory(folder.resolve("secrets"));
+        Files.writeString(secrets.resolve("password"), "s3cret");
+        Files.writeString(secrets.resolve("user.properties"), "name=alice");
+
+        assertBothConnect(
+                saslTls,
+                SASL_SSL + "config.providers=file,dir,env\nconfig.providers.file.class=" + PROVIDERS
+                        + "FileConfigProvider\nconfig.providers.dir.class=" + PROVIDERS
+                        + "DirectoryConfigProvider\nconfig.providers.env.class=" + PROVIDERS
+                        + "EnvVarConfigProvider\nclient.id=${env:PATH}\nsasl.jaas.config=" + PLAIN
+                        + " required username=\"${file:" + path(secrets) + "/user.properties:name}\" password=\"${dir:"
+                        + path(secrets) + ":password}\";");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sasl.kerberos.principal=kafkaclient\nsasl.oauthbearer.method=default\nenable.sasl.oauthbearer.unsecure.jwt=false",
+                "ssl.ca.certificate.stores=Root\nssl.engine.id=dynamic\nssl.providers=default,legacy",
+                "enable.ssl.certificate.verification=1\nssl.cipher.suites=DEFAULT\nssl.certificate.location=@ca",
+                "ssl.keystore.location=@p12\nssl.keystore.password=changeit\nssl.key.password=other",
+                "# f\u00fcr Tests"
+            })
+    void librdkafkaConfigsWithoutEffectAreAccepted(String configs) throws IOException {
+        send(saslTls, file(KCAT + "ssl.ca.location=@ca\n" + configs, ISO_8859_1))
+                .expect(0);
+    }
+
+    @Test
+    void openSslCipherNamesRestrictTls12() throws IOException {
+        String configs = KCAT + "ssl.ca.location=@ca\nssl.enabled.protocols=TLSv1.2\n"
+                + "ssl.cipher.suites=ECDHE-ECDSA-AES256-GCM-SHA384";
+
+        // The broker has an RSA key.
+        send(saslTls, file(configs, UTF_8)).expect(1);
+        send(saslTls, file(configs + ":ECDHE-RSA-CHACHA20-POLY1305", UTF_8)).expect(0);
+        send(saslTls, file(configs + ",ECDHE-RSA-AES128-SHA256", UTF_8)).expect(0);
+    }
+
+    @Test
+    void onlyALibrdkafkaFileCanTurnOffCertificateVerification() throws Exception {
+        String off = "enable.ssl.certificate.verification=false\n";
+        String otherCa = otherHost.certificatePem().toString();
+
+        send(saslTls, file(KCAT, UTF_8)).expect(1);
+        assertTrue(warnings(send(saslTls, file(KCAT + off, UTF_8)).expect(0)).contains("certificate is not verified"));
+        send(saslTls, file(KCAT + off, UTF_8), "--truststore", otherCa).expect(1);
+        assertBothFail(saslTls, SASL_SSL + off + "ssl.truststore.location=@other", "the file is for Java clients");
+    }
+
+    @Test
+    void aMisspelledProtocolDoesNotFallBackToPlaintext() throws IOException {
+        String err = send(sasl, file("security.protocoll=SSL", UTF_8)).expect(1).err();
+
+        assertTrue(err.contains("Did you mean security.protocol?"), err);
     }
 
     @Test

@@ -1,0 +1,48 @@
+package dev.wirecord.explorer.send;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Translates librdkafka's {@code ssl.cipher.suites}, a list of OpenSSL's cipher names, to the JDK's names. */
+final class OpenSslCiphers {
+
+    private OpenSslCiphers() {}
+
+    /**
+     * Returns the enabled cipher suites that a list selects.
+     *
+     * @return empty if the list selects none, or has keywords or operators other than a single {@code DEFAULT}
+     */
+    static Optional<String[]> select(String list, String[] enabled) {
+        if (list.equals("DEFAULT")) {
+            return Optional.of(enabled);
+        }
+        List<String> selected = new ArrayList<>();
+        for (String name : list.split("[:, ]+", -1)) {
+            if (!name.matches("\\w[\\w-]*-[\\w-]+|TLS_(AES|CHACHA20)_\\w+")) {
+                return Optional.empty();
+            }
+            // Like OpenSSL, this skips the ciphers that are not available.
+            Stream.of(enabled).filter(suite -> openSslName(suite).equals(name)).forEach(selected::add);
+        }
+        if (selected.isEmpty()) {
+            return Optional.empty();
+        }
+        // OpenSSL's cipher list does not apply to TLS 1.3.
+        Stream.of(enabled)
+                .filter(suite -> suite.matches("TLS_(AES|CHACHA20)_.*"))
+                .forEach(selected::add);
+        return Optional.of(selected.toArray(String[]::new));
+    }
+
+    private static String openSslName(String suite) {
+        return suite.replaceFirst("^TLS_(RSA_WITH_)?", "")
+                .replace("_WITH_", "_")
+                .replace("AES_", "AES")
+                .replace("_CBC", "")
+                .replace("POLY1305_SHA256", "POLY1305")
+                .replace('_', '-');
+    }
+}
