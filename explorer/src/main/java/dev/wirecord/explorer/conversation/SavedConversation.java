@@ -9,6 +9,7 @@ import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.ExchangeOutcome;
 import dev.wirecord.net.capture.CaptureEvent;
 import dev.wirecord.net.capture.CaptureReader;
+import dev.wirecord.net.internal.gzip.GzipInput;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.FileInputStream;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the traffic in a recording or a packet capture. */
+/** Reads the traffic in a recording or a packet capture, either of which may be gzipped. */
 public abstract class SavedConversation implements Closeable {
 
     /** The number of bytes that identify the file format. */
@@ -54,8 +55,18 @@ public abstract class SavedConversation implements Closeable {
         return RecordingReader.isRecording(beginning) || ForeignBytes.isCapture(beginning);
     }
 
-    /** Returns the first {@link #BEGINNING} bytes of a stream that supports marks, without consuming them. */
+    /** Returns the first {@link #BEGINNING} bytes of a stream that supports marks, without consuming them. Gzip is decompressed. */
     public static byte[] peek(InputStream file) throws IOException {
+        byte[] beginning = peekRaw(file);
+        return isGzip(beginning) ? GzipBeginning.peek(file, BEGINNING).orElse(beginning) : beginning;
+    }
+
+    private static boolean isGzip(byte[] beginning) {
+        // The first test keeps other input from loading a class of net, which would slow down the start.
+        return beginning.length > 0 && beginning[0] == GzipInput.FIRST_BYTE && GzipInput.isGzip(beginning);
+    }
+
+    private static byte[] peekRaw(InputStream file) throws IOException {
         file.mark(BEGINNING);
         byte[] beginning = file.readNBytes(BEGINNING);
         file.reset();
@@ -69,7 +80,7 @@ public abstract class SavedConversation implements Closeable {
      */
     public static SavedConversation open(InputStream file, CodecRegistry registry) throws IOException {
         return RecordingReader.isRecording(peek(file))
-                ? new Recorded(new RecordingReader(file))
+                ? new Recorded(file)
                 : new Captured(new CaptureReader(file, registry));
     }
 
@@ -125,20 +136,26 @@ public abstract class SavedConversation implements Closeable {
 
     private static final class Recorded extends SavedConversation {
 
+        private final @Nullable GzipInput gzip;
         private final RecordingReader recording;
 
-        Recorded(RecordingReader recording) {
-            this.recording = recording;
+        Recorded(InputStream file) throws IOException {
+            gzip = isGzip(peekRaw(file)) ? new GzipInput(file) : null;
+            recording = new RecordingReader(gzip == null ? file : gzip);
         }
 
         @Override
         Optional<Entry> read(Predicate<ConnectionEvent> listener) throws IOException {
-            return recording.next().map(exchange -> new Entry(exchange, ExchangeOutcome.of(exchange), Duration.ZERO));
+            Optional<Exchange> next = recording.next();
+            if (next.isEmpty() && gzip != null && gzip.corruption().isPresent()) {
+                throw new MalformedMessageException(gzip.corruption().get(), 0, 0);
+            }
+            return next.map(exchange -> new Entry(exchange, ExchangeOutcome.of(exchange), Duration.ZERO));
         }
 
         @Override
         public boolean isTruncated() {
-            return !isCorrupt() && recording.unreadBytes() > 0;
+            return !isCorrupt() && (recording.unreadBytes() > 0 || (gzip != null && gzip.isTruncated()));
         }
 
         @Override
@@ -156,6 +173,9 @@ public abstract class SavedConversation implements Closeable {
         }
 
         private String bytesLeft() {
+            if (recording.unreadBytes() == 0) {
+                return "";
+            }
             return recording.unreadBytes() == 1 ? " (1 byte left)" : " (" + recording.unreadBytes() + " bytes left)";
         }
 

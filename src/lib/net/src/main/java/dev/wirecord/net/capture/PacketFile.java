@@ -1,11 +1,13 @@
 package dev.wirecord.net.capture;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.net.internal.gzip.GzipInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the packets of a file in pcap or pcapng format, or of several such files that were concatenated. */
+/** Reads the packets of a file in pcap or pcapng format, or of several such files that were concatenated. The file may be gzipped. */
 final class PacketFile {
 
     /** Parses the records that follow one file header. */
@@ -16,9 +18,11 @@ final class PacketFile {
     }
 
     private final FileInput in;
+    private final @Nullable GzipInput gzip;
     private final String name;
     private final CaptureLosses losses;
     private @Nullable Format format;
+    private boolean hasEnded;
 
     /**
      * Checks the magic number.
@@ -26,7 +30,11 @@ final class PacketFile {
      * @param name names the file in warnings
      */
     PacketFile(InputStream stream, String name, CaptureLosses losses) throws IOException {
-        this.in = new FileInput(stream);
+        PushbackInputStream source = new PushbackInputStream(stream, Integer.BYTES);
+        byte[] magic = source.readNBytes(Integer.BYTES);
+        source.unread(magic);
+        this.gzip = GzipInput.isGzip(magic) ? new GzipInput(source) : null;
+        this.in = new FileInput(gzip == null ? source : gzip);
         this.name = name;
         this.losses = losses;
         if (in.has(Integer.BYTES) && !isMagic(in.peekInt(0))) {
@@ -40,6 +48,7 @@ final class PacketFile {
 
     void requireMagic() throws IOException {
         if (!in.has(Integer.BYTES)) {
+            requireIntactGzip();
             throw notACapture();
         }
     }
@@ -50,6 +59,10 @@ final class PacketFile {
 
     /** Returns the next packet, or null at the end of the file or at a truncated record. */
     @Nullable Packet next() throws IOException {
+        if (hasEnded) {
+            return null;
+        }
+        boolean isTruncated;
         try {
             while (in.startRecord()) {
                 Packet packet = read();
@@ -57,10 +70,23 @@ final class PacketFile {
                     return packet;
                 }
             }
+            isTruncated = gzip != null && gzip.isTruncated();
         } catch (FileInput.TruncatedException e) {
+            isTruncated = true;
+        }
+        hasEnded = true;
+        requireIntactGzip();
+        if (isTruncated) {
             losses.addTruncatedFile(name, in.recordOffset());
         }
         return null;
+    }
+
+    private void requireIntactGzip() {
+        String reason = gzip == null ? null : gzip.corruption().orElse(null);
+        if (reason != null) {
+            throw in.malformed(reason);
+        }
     }
 
     private @Nullable Packet read() throws IOException, FileInput.TruncatedException {
