@@ -3,21 +3,28 @@ package dev.wirecord.explorer.send;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Translates librdkafka's {@code ssl.cipher.suites}, a list of OpenSSL's cipher names, to the JDK's names. */
 final class OpenSslCiphers {
+
+    /** Matches the keywords for strong ciphers, followed by exclusions that no AES or ChaCha20 suite of the JDK falls under. */
+    private static final Pattern STRONG = Pattern.compile("(DEFAULT|HIGH|ALL)"
+            + "([:, ]++(![ae]?NULL|!(ADH|AECDH|MD5|RC4|3?DES|EXP|EXPORT|LOW|MEDIUM|PSK|SRP|CAMELLIA)|@STRENGTH))*+");
 
     private OpenSslCiphers() {}
 
     /**
      * Returns the enabled cipher suites that a list selects.
      *
-     * @return empty if the list selects none, or has keywords or operators other than a single {@code DEFAULT}
+     * @return empty if the list selects none, or has keywords or operators that cannot be translated
      */
     static Optional<String[]> select(String list, String[] enabled) {
-        if (list.equals("DEFAULT")) {
-            return Optional.of(enabled);
+        if (STRONG.matcher(list).matches()) {
+            return Optional.of(Stream.of(enabled)
+                    .filter(suite -> suite.matches(".*_(AES|CHACHA20)_.*"))
+                    .toArray(String[]::new));
         }
         List<String> selected = new ArrayList<>();
         for (String name : list.split("[:, ]+", -1)) {

@@ -73,17 +73,23 @@ final class PemText {
         if (type.equals("ENCRYPTED PRIVATE KEY")) {
             return new KeyChain.Encoded(decrypt(bytes(block, source), source, password), true);
         }
-        if (!type.matches("(RSA |EC )?PRIVATE KEY") || block.group(2).contains("Proc-Type:")) {
+        if (!type.matches("(RSA |EC )?PRIVATE KEY")) {
             throw new InputException(source + " has an unsupported kind of " + type
                     + ". Convert it to PKCS#8: openssl pkcs8 -topk8 -in KEY -out key.pem");
+        }
+        if (LegacyPemKey.isEncrypted(block.group(2))) {
+            requirePassword(source, password);
+            try {
+                return new KeyChain.Encoded(LegacyPemKey.decrypt(block.group(2), password), false);
+            } catch (GeneralSecurityException e) {
+                throw notDecrypted(source, e);
+            }
         }
         return new KeyChain.Encoded(bytes(block, source), type.equals("PRIVATE KEY"));
     }
 
     private static byte[] decrypt(byte[] encrypted, String source, char[] password) {
-        if (password.length == 0) {
-            throw new InputException(source + " has an encrypted key, but its password is not set.");
-        }
+        requirePassword(source, password);
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
             // JDK 17 reveals the scheme inside PBES2 only through the parameters' toString().
@@ -96,10 +102,19 @@ final class PemText {
                     info.getAlgParameters());
             return info.getKeySpec(cipher).getEncoded();
         } catch (IOException | GeneralSecurityException e) {
-            throw new InputException(
-                    source + " has a key that cannot be decrypted: the password is incorrect, or the JDK"
-                            + " lacks its cipher (" + e.getMessage() + ").");
+            throw notDecrypted(source, e);
         }
+    }
+
+    private static void requirePassword(String source, char[] password) {
+        if (password.length == 0) {
+            throw new InputException(source + " has an encrypted key, but its password is not set.");
+        }
+    }
+
+    private static InputException notDecrypted(String source, Exception cause) {
+        return new InputException(source + " has a key that cannot be decrypted: the password is incorrect, or the JDK"
+                + " lacks its cipher (" + cause.getMessage() + ").");
     }
 
     private static byte[] bytes(MatchResult block, String source) {

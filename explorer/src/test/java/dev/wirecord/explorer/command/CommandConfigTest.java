@@ -255,7 +255,7 @@ class CommandConfigTest {
                 "ssl.truststore.location=C:\\users | Write a backslash as \\\\.",
                 "ssl.truststore.certificates=x | ssl.truststore.certificates must have at least one PEM certificate",
                 "ssl.protocol=QUIC | ssl.protocol must be supported by this JDK, but was QUIC.",
-                "ssl.cipher.suites=HIGH:!aNULL | ssl.cipher.suites must list names that this JDK supports, but has HIGH:!aNULL.",
+                "ssl.cipher.suites=HIGH:!kRSA | ssl.cipher.suites must list names that this JDK supports, but has HIGH:!kRSA.",
                 "ssl.keystore.key=@inlineKey | ssl.keystore.key requires its certificate in",
                 "ssl.keystore.location=@inlineKey | must be a readable file, but was PEM text.",
                 "ssl.keystore.certificate.chain=@inlineCertificate | ssl.keystore.certificate.chain requires its key in",
@@ -372,6 +372,22 @@ class CommandConfigTest {
         send(saslTls, file(configs, UTF_8)).expect(1);
         send(saslTls, file(configs + ":ECDHE-RSA-CHACHA20-POLY1305", UTF_8)).expect(0);
         send(saslTls, file(configs + ",ECDHE-RSA-AES128-SHA256", UTF_8)).expect(0);
+        send(saslTls, file(configs + "\nssl.cipher.suites=HIGH:!aNULL:!MD5", UTF_8))
+                .expect(0);
+    }
+
+    /** The files have a throwaway key from {@code openssl ec -des3} and {@code -aes256}, and its certificate. */
+    @ParameterizedTest
+    @ValueSource(strings = {"legacy-des3.pem", "legacy-aes256.pem"})
+    void aKeyInOpenSslsTraditionalEncryptionIsRead(String name) throws IOException {
+        String pem = "src/test/resources/keys/" + name;
+        String configs = KCAT + "ssl.ca.location=@ca\nssl.key.location=" + pem + "\nssl.certificate.location=" + pem;
+
+        send(saslTls, file(configs + "\nssl.key.password=keypass", UTF_8)).expect(0);
+        String err = send(saslTls, file(configs + "\nssl.key.password=s3cret", UTF_8))
+                .expect(1)
+                .err();
+        assertTrue(err.contains("the password is incorrect"), err);
     }
 
     @Test
