@@ -25,11 +25,9 @@ final class EpochGroupHistory extends GroupHistory {
 
     /** Hashes of what a member subscribes to; null while unknown. */
     private static final class Member {
-        @Nullable
-        Integer topics;
+        @Nullable Integer topics;
 
-        @Nullable
-        Integer regex;
+        @Nullable Integer regex;
     }
 
     private final Map<String, Member> members = new HashMap<>();

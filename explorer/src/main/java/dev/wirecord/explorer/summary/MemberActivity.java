@@ -39,8 +39,7 @@ final class MemberActivity {
     }
 
     /** Returns the latest exchange if its response was REBALANCE_IN_PROGRESS, or is missing and may have been. */
-    @Nullable
-    Trigger notification() {
+    @Nullable Trigger notification() {
         return notification;
     }
 

@@ -36,8 +36,7 @@ final class EventQueue {
         ready.add(event);
     }
 
-    @Nullable
-    CaptureEvent poll() {
+    @Nullable CaptureEvent poll() {
         return ready.poll();
     }
 

@@ -61,14 +61,12 @@ final class ExchangeMatcher {
     }
 
     /** Returns the header of the last request, if any. */
-    @Nullable
-    ByteBuffer lastHeader() {
+    @Nullable ByteBuffer lastHeader() {
         return lastHeader;
     }
 
     /** Returns the oldest in-flight request with a correlation id. */
-    @Nullable
-    RequestId inFlight(int correlationId) {
+    @Nullable RequestId inFlight(int correlationId) {
         ArrayDeque<Call> same = byId.get(correlationId);
         return same == null ? null : same.element().exchange().id();
     }

@@ -14,8 +14,7 @@ final class PacketFile {
     interface Format {
 
         /** Reads one record, and returns null if it is not a packet. */
-        @Nullable
-        Packet read() throws IOException, FileInput.TruncatedException;
+        @Nullable Packet read() throws IOException, FileInput.TruncatedException;
     }
 
     private final FileInput in;
@@ -59,8 +58,7 @@ final class PacketFile {
     }
 
     /** Returns the next packet, or null at the end of the file or at a truncated record. */
-    @Nullable
-    Packet next() throws IOException {
+    @Nullable Packet next() throws IOException {
         if (hasEnded) {
             return null;
         }
