@@ -21,7 +21,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads Kafka traffic from a capture in pcap or pcapng format. It returns each exchange when its response has arrived, and needs
+ * Reads Kafka traffic from a capture in pcap or pcapng format, plain or gzipped. It returns each exchange when its response has arrived, and needs
  * memory for the open connections, not for the file.
  *
  * <pre>{@code
