@@ -50,7 +50,8 @@ class CompletionTest {
     @Test
     void completesTheClassPathOption() throws IOException {
         assertEquals("--class-path", complete("--cl"));
-        assertEquals("--class-path", complete("explain", "--cl"));
+        assertEquals("--client --class-path", complete("explain", "--cl"));
+        assertEquals("--class-path", complete("explain", "--cla"));
         assertEquals("HeartbeatRequest", complete("-cp", "shop.jar", "schema", "HeartbeatReq"));
     }
 
