@@ -3,7 +3,7 @@ package dev.wirecord.explorer.summary;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ApiDecoder;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.NameText;
 import java.util.Comparator;
@@ -28,7 +28,9 @@ final class Groups {
     private long omitted;
 
     /** Adds an exchange. Those that a filter hides count too, or their rebalances would seem to have no cause. */
-    void add(Exchange exchange, ExchangeDetails details, ApiDecoder decoder, boolean isSelected) {
+    void add(DecodedExchange decoded, boolean isSelected) {
+        Exchange exchange = decoded.exchange();
+        ExchangeDetails details = decoded.details();
         String type = type(details.apiKey());
         if (type == null || details.groups().isEmpty()) {
             correlationIds.addOther(exchange);
@@ -44,8 +46,8 @@ final class Groups {
         }
         GroupHistory history = histories.computeIfAbsent(
                 key, any -> type.equals("classic") ? new ClassicGroupHistory() : new EpochGroupHistory());
-        FieldValues request = decoder.request(exchange);
-        FieldValues response = decoder.response(exchange);
+        FieldValues request = decoded.request();
+        FieldValues response = decoded.response();
         if (history instanceof ClassicGroupHistory classic) {
             ClassicExchange next =
                     ClassicExchange.of(details, request, response, correlationIds.addMembership(exchange));

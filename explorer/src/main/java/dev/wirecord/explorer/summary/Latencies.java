@@ -1,13 +1,9 @@
 package dev.wirecord.explorer.summary;
 
-import dev.wirecord.conversation.Exchange;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ApiDecoder;
 import dev.wirecord.explorer.inspect.BrokerName;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
-import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.NameText;
-import dev.wirecord.explorer.inspect.Problem;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,16 +28,14 @@ final class Latencies {
     private final LongPolls longPolls = new LongPolls();
     private long omitted;
 
-    void add(Exchange exchange, ExchangeDetails details, ApiDecoder decoder) {
+    void add(DecodedExchange exchange) {
+        ExchangeDetails details = exchange.details();
         Duration latency = details.latency().orElse(null);
         if (latency == null) {
             return;
         }
-        FieldValues response = decoder.response(exchange);
-        boolean isLongPoll = longPolls.isLongPoll(exchange, details, decoder, response);
-        long throttleMs = details.problems().stream().anyMatch(each -> each.kind() == Problem.Kind.MALFORMED_RESPONSE)
-                ? 0
-                : Fields.number(response, "ThrottleTimeMs", 0);
+        boolean isLongPoll = longPolls.isLongPoll(exchange);
+        long throttleMs = exchange.throttleMs();
         Summary.Category category = throttleMs > 0
                 ? Summary.Category.THROTTLED
                 : isLongPoll ? Summary.Category.LONG_POLL : Summary.Category.NORMAL;

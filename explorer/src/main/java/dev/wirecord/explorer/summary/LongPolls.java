@@ -1,12 +1,11 @@
 package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explorer.inspect.ApiDecoder;
 import dev.wirecord.explorer.inspect.ConnectionKey;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
@@ -27,11 +26,13 @@ final class LongPolls {
 
     private final LruMap<ConnectionKey, Boolean> caughtUp = new LruMap<>(MAX_CONNECTIONS);
 
-    boolean isLongPoll(Exchange exchange, ExchangeDetails details, ApiDecoder decoder, FieldValues response) {
+    boolean isLongPoll(DecodedExchange exchange) {
+        ExchangeDetails details = exchange.details();
         return switch (details.apiKey()) {
             case ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP ->
                 details.errors().isEmpty() || details.errors().contains(KafkaError.REBALANCE_IN_PROGRESS);
-            case ApiKeys.FETCH, ApiKeys.SHARE_FETCH -> waitedForRecords(details, decoder.request(exchange), response);
+            case ApiKeys.FETCH, ApiKeys.SHARE_FETCH ->
+                waitedForRecords(details, exchange.request(), exchange.response());
             default -> false;
         };
     }

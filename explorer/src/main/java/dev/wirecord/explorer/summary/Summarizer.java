@@ -1,8 +1,8 @@
 package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.Exchange;
-import dev.wirecord.explorer.inspect.ApiDecoder;
 import dev.wirecord.explorer.inspect.ApiDecoders;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import java.time.Instant;
@@ -36,17 +36,17 @@ public final class Summarizer {
     /** Adds a selected exchange. */
     public void add(Exchange exchange, ExchangeDetails details) {
         count(details);
-        ApiDecoder decoder = decoders.of(exchange);
+        DecodedExchange decoded = new DecodedExchange(exchange, details, decoders);
         if (!exchange.isToken()) {
             clients.add(details);
         }
-        latencies.add(exchange, details, decoder);
-        groups.add(exchange, details, decoder, true);
+        latencies.add(decoded);
+        groups.add(decoded, true);
     }
 
     /** Adds an exchange that a filter hides. It is not counted, but may be the trigger of a rebalance. */
     public void addHidden(Exchange exchange, ExchangeDetails details) {
-        groups.add(exchange, details, decoders.of(exchange), false);
+        groups.add(new DecodedExchange(exchange, details, decoders), false);
     }
 
     private void count(ExchangeDetails details) {
