@@ -44,13 +44,14 @@ enum ExplainMode {
             Map.entry("--group", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--client", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--errors", Set.of(LISTING, SUMMARY, PAGE)),
+            Map.entry("--min-latency", Set.of(LISTING, SUMMARY, PAGE)),
             Map.entry("--summary", Set.of(SUMMARY)),
             Map.entry("--site", Set.of(PAGE)),
             Map.entry("--without-values", Set.of(PAGE)));
 
     /** Misuse of these is a usage error. Earlier releases ignored the others, so scripts that pass them only get a warning. */
     private static final Set<String> STRICT =
-            Set.of("--broker", "--group", "--client", "--errors", "--summary", "--site");
+            Set.of("--broker", "--group", "--client", "--errors", "--min-latency", "--summary", "--site");
 
     private final String subject;
 

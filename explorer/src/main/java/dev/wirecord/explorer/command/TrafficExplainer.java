@@ -120,7 +120,7 @@ final class TrafficExplainer {
             Consumer<ConnectionEvent> warner)
             throws IOException {
         Predicate<ConnectionEvent> listener = event -> {
-            if (events.add(event)) {
+            if (events.add(event) || selector.filter().namesBrokerOf(event)) {
                 warner.accept(event);
             }
             return !isStopped.getAsBoolean();

@@ -57,6 +57,11 @@ public record ExchangeDetails(
         return !errors.isEmpty() || outcome.lacksResponse();
     }
 
+    /** Returns the latency, or else how long the request is known to have waited for its response. */
+    public Duration timeInFlight() {
+        return latency.orElse(waitTime);
+    }
+
     /** Returns why there is no response, and after how long; an empty string if there is one or the reason is unknown. */
     public String outcomeText() {
         return waitTime.compareTo(NOTABLE_WAIT) < 0

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.inspect;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * @param groups group ids
  * @param clients client ids, hosts, or addresses as {@code host:port}
  * @param onlyFailures whether to select only exchanges with an error code or without their response
+ * @param minLatency the minimum latency, or wait for a missing response
  */
 public record ExchangeFilter(
         Set<Integer> apiKeys,
@@ -21,7 +23,8 @@ public record ExchangeFilter(
         Set<String> topics,
         Set<String> groups,
         Set<String> clients,
-        boolean onlyFailures) {
+        boolean onlyFailures,
+        Duration minLatency) {
 
     /** Adds the expanded form of each IPv6 address. */
     public ExchangeFilter {
@@ -39,6 +42,7 @@ public record ExchangeFilter(
     public boolean matches(ExchangeDetails exchange, ExchangeInspector inspector) {
         return matchesApis(exchange)
                 && (!onlyFailures || exchange.isFailure())
+                && exchange.timeInFlight().compareTo(minLatency) >= 0
                 && (clients.isEmpty() || matchesClients(exchange))
                 && (brokers.isEmpty() || matches(exchange.broker()))
                 && (topics.isEmpty()
@@ -54,6 +58,11 @@ public record ExchangeFilter(
     /** Returns whether an exchange meets the group criterion, whatever the others are. */
     public boolean matchesGroups(ExchangeDetails exchange) {
         return groups.isEmpty() || !Collections.disjoint(groups, exchange.groups());
+    }
+
+    /** Returns whether the broker criterion names the address of a connection event. */
+    public boolean namesBrokerOf(ConnectionEvent event) {
+        return matches(new BrokerName(event.broker(), -1));
     }
 
     private boolean matchesClients(ExchangeDetails exchange) {

@@ -77,7 +77,15 @@ class ExplainModeTest {
             List<String> arguments = new ArrayList<>(base);
             arguments.add(option.arity().max() == 0 ? name : name + "=" + VALUES.getOrDefault(name, "1"));
             Run run = Run.of(arguments.toArray(String[]::new));
-            if (Set.of("--broker", "--group", "--client", "--errors", "--summary", "--site", "--without-values")
+            if (Set.of(
+                            "--broker",
+                            "--group",
+                            "--client",
+                            "--errors",
+                            "--min-latency",
+                            "--summary",
+                            "--site",
+                            "--without-values")
                     .contains(name)) {
                 assertTrue(run.expect(2).err().startsWith("wirecord: " + name + " "), run.err());
             } else {

@@ -9,7 +9,7 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** The options --errors and --client, and the wait of a request without a response. */
+/** The options --errors, --client and --min-latency, and the wait of a request without a response. */
 class FailureFiltersTest {
 
     private static final int FIN = 17;
@@ -51,6 +51,32 @@ class FailureFiltersTest {
                         .json()
                         .get("requests")
                         .asInt());
+    }
+
+    @Test
+    void minLatencySelectsSlowResponsesAndLongWaits() {
+        assertEquals(4, capture.column("clientId", "--min-latency", "2").size());
+        assertEquals(List.of("\"stuck\""), capture.column("clientId", "--min-latency", "3"));
+        assertEquals(List.of(), capture.column("clientId", "--min-latency", "30001"));
+        String error = Run.withInput(capture.bytes(), "explain", "--min-latency", "1s")
+                .expect(2)
+                .err();
+        assertTrue(error.contains("must be a non-negative number of milliseconds, but was 1s"), error);
+    }
+
+    @Test
+    void brokerListsEventsBeyondTheFirstTen() {
+        for (int i = 0; i < 12; i++) {
+            capture.refuse(100 + i, 7);
+            capture.refuse(200 + i, 8);
+        }
+        String err = capture.explain("--broker", "192.0.2.8:9092").err();
+        assertEquals(
+                12,
+                err.lines()
+                        .filter(line -> line.endsWith("192.0.2.8:9092: connection refused"))
+                        .count(),
+                err);
     }
 
     @Test

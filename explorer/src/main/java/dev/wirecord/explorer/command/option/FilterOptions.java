@@ -1,11 +1,14 @@
 package dev.wirecord.explorer.command.option;
 
 import dev.wirecord.explorer.inspect.ExchangeFilter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** The options that select exchanges by broker, topic, group, client and outcome. {@code mock} lacks them, because its --topic creates topics. */
+/** The options that select exchanges by broker, topic, group, client, outcome and latency. {@code mock} lacks them, because its --topic creates topics. */
 public final class FilterOptions {
 
     @Option(
@@ -34,6 +37,23 @@ public final class FilterOptions {
     @Option(names = "--errors", description = "Show only requests with an error code or without their response.")
     private boolean errors;
 
+    @Option(
+            names = "--min-latency",
+            paramLabel = "MS",
+            converter = Millis.class,
+            description = "Show only requests that waited at least MS milliseconds, with or without a response.")
+    private Duration minLatency = Duration.ZERO;
+
+    static final class Millis implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String value) {
+            if (!value.matches("\\d{1,18}")) {
+                throw new TypeConversionException("must be a non-negative number of milliseconds, but was " + value);
+            }
+            return Duration.ofMillis(Long.parseLong(value));
+        }
+    }
+
     /** Returns the values of --topic. */
     public List<String> topics() {
         return topics;
@@ -41,6 +61,12 @@ public final class FilterOptions {
 
     ExchangeFilter filter(Set<Integer> apiKeys) {
         return new ExchangeFilter(
-                apiKeys, Set.copyOf(brokers), Set.copyOf(topics), Set.copyOf(groups), Set.copyOf(clients), errors);
+                apiKeys,
+                Set.copyOf(brokers),
+                Set.copyOf(topics),
+                Set.copyOf(groups),
+                Set.copyOf(clients),
+                errors,
+                minLatency);
     }
 }
