@@ -1,15 +1,41 @@
 @import dev.wirecord.explorer.site.Layout
 @import dev.wirecord.explorer.timeline.Timeline
 @import dev.wirecord.explorer.timeline.TimelineBar
+@import dev.wirecord.explorer.timeline.TimelineFindings
 @import dev.wirecord.explorer.timeline.TimelineOverview
 @param Timeline page
 @param TimelineOverview overview
+@param TimelineFindings findings
 ${Layout.standalone("Kafka requests, " + page.began(), "A summary of Kafka traffic, and each request with its response.", @`
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' file:; style-src 'self' file:; img-src 'self' file:; base-uri 'none'; form-action 'none'">
 <link rel="stylesheet" href="assets/timeline.css">
 <script src="assets/timeline.js" defer></script>
 `, @`
 <h1>Kafka traffic</h1>
+<section class="findings" aria-labelledby="findings">
+<h2 id="findings">Findings</h2>
+@if(!findings.diagnosis().worst().isEmpty())
+<ol>
+@for(var finding : findings.diagnosis().worst())
+@template.finding(findings = findings, finding = finding)
+@endfor
+</ol>
+@endif
+@if(!findings.others().isEmpty())
+<details>
+<summary>${overview.count(findings.others().size())} more</summary>
+<ol start="${findings.diagnosis().worst().size() + 1}">
+@for(var finding : findings.others())
+@template.finding(findings = findings, finding = finding)
+@endfor
+</ol>
+</details>
+@endif
+@if(!findings.diagnosis().note().isEmpty())
+<p>${findings.diagnosis().note()}</p>
+@endif
+</section>
+<h2>Summary</h2>
 <dl class="facts">
 <div><dt>Start</dt><dd>${page.began()}</dd></div>
 <div><dt>Duration</dt><dd>${overview.duration()}</dd></div>

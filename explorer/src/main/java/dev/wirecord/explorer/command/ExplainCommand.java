@@ -11,6 +11,7 @@ import dev.wirecord.explorer.command.option.BytesOptions;
 import dev.wirecord.explorer.command.option.ConversationOptions;
 import dev.wirecord.explorer.command.option.FilterOptions;
 import dev.wirecord.explorer.command.option.HelpOption;
+import dev.wirecord.explorer.command.option.InputArguments;
 import dev.wirecord.explorer.command.option.LongMessages;
 import dev.wirecord.explorer.command.option.MessageOptions;
 import dev.wirecord.explorer.command.option.OutputOptions;
@@ -21,13 +22,17 @@ import dev.wirecord.explorer.command.option.TrafficInput;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
 import dev.wirecord.explorer.command.terminal.TreePrinter;
+import dev.wirecord.explorer.conversation.ExchangeSelector;
 import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.findings.Diagnoser;
+import dev.wirecord.explorer.findings.EvidenceCommand;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.TreeJson;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.summary.Summarizer;
 import dev.wirecord.explorer.timeline.TimelinePages;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -124,7 +129,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--summary",
             description =
-                    "Summarize a capture or recording: clients and their removed API versions, latency percentiles, and rebalances.")
+                    "Summarize a capture or recording: findings, worst first, then clients and their removed API versions, latency percentiles, and rebalances.")
     private boolean summary;
 
     @Mixin
@@ -211,20 +216,21 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private int explainTraffic(TrafficInput traffic, ExplainMode mode, CodecRegistry registry, TopicMessages topics)
             throws IOException {
+        ExchangeSelector selector = conversation.selector(registry, topics, filters);
         TrafficExplainer explainer = new TrafficExplainer(
-                traffic,
-                registry,
-                conversation.selector(registry, topics, filters),
-                spec.commandLine().getErr());
+                traffic, registry, selector, spec.commandLine().getErr());
+        if (mode == ExplainMode.LISTING) {
+            return explainer.list(conversation.printer(registry, topics, output, numbers()));
+        }
+        EvidenceCommand evidence = new EvidenceCommand(registry, InputArguments.of(spec, input));
+        Summarizer summarizer = new Summarizer(selector.decoders(), new Diagnoser(selector::resolveTopic, evidence));
         if (mode == ExplainMode.PAGE) {
-            try (TimelinePages page = pages.open(registry, topics)) {
+            try (TimelinePages page = pages.open(registry, topics, summarizer)) {
                 return explainer.writePage(
                         page, pages.index(), spec.commandLine().getOut());
             }
         }
-        return mode == ExplainMode.SUMMARY
-                ? explainer.summarize(output)
-                : explainer.list(conversation.printer(registry, topics, output, numbers()));
+        return explainer.summarize(summarizer, output);
     }
 
     private NumbersForm numbers() {

@@ -7,6 +7,8 @@ import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.option.TrafficInput;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
+import dev.wirecord.explorer.command.terminal.Terminal;
+import dev.wirecord.explorer.command.terminal.WordWrap;
 import dev.wirecord.explorer.conversation.ClockText;
 import dev.wirecord.explorer.conversation.ExchangeSelector;
 import dev.wirecord.explorer.conversation.SavedConversation;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi.Style;
 
 /** Reads one capture or recording for {@code explain}, and lists it, summarizes it or writes its page. */
@@ -62,7 +65,7 @@ final class TrafficExplainer {
             return !printer.isClosed();
         };
         try {
-            read(flush, printer::isClosed, printer::print, (exchange, details) -> {}, event -> {
+            read(flush, printer::isClosed, printer::print, null, event -> {
                 // Flushing first keeps the order on a terminal.
                 if (flush.getAsBoolean()) {
                     warn(event);
@@ -79,20 +82,17 @@ final class TrafficExplainer {
     }
 
     /** Prints the summary, and returns the exit code. The text form includes the warnings, so they are not printed twice. */
-    int summarize(OutputOptions output) throws IOException {
-        Summarizer summarizer = new Summarizer(selector.decoders());
-        read(
-                () -> true,
-                () -> false,
-                summarizer::add,
-                summarizer::addHidden,
-                output.isJson() ? this::warn : event -> {});
+    int summarize(Summarizer summarizer, OutputOptions output) throws IOException {
+        read(() -> true, () -> false, summarizer::add, summarizer, output.isJson() ? this::warn : event -> {});
         Summary summary = summarizer.finish(events, losses);
         if (output.isJson()) {
             output.print(SummaryJson.of(summary));
             report(summary.warnings());
         } else {
-            output.printWhole(SummaryText.of(summary, heading -> Paint.text(output.ansi(), heading, Style.bold)));
+            output.printWhole(SummaryText.of(
+                    summary,
+                    heading -> Paint.text(output.ansi(), heading, Style.bold),
+                    lines -> WordWrap.fit(lines, Terminal.width())));
             reportEmptyResult();
         }
         return exitCode();
@@ -100,10 +100,13 @@ final class TrafficExplainer {
 
     /** Writes the page, and returns the exit code. */
     int writePage(TimelinePages pages, Path index, PrintWriter out) throws IOException {
-        read(() -> true, () -> false, pages::add, pages.summarizer()::addHidden, this::warn);
+        read(() -> true, () -> false, pages::add, pages.summarizer(), this::warn);
         report(pages.finish(losses, events));
         if (pages.size() == 0) {
             err.println("No page was written.");
+            if (!events.counts().isEmpty()) {
+                err.println("Use --summary for findings about the connections.");
+            }
             // Only --only makes an empty selection an error: --topic used to be ignored here, with exit code 0.
             return hasSelectedApi ? exitCode() : ExitCodes.WRONG;
         }
@@ -116,10 +119,13 @@ final class TrafficExplainer {
             BooleanSupplier beforeRead,
             BooleanSupplier isStopped,
             Sink shown,
-            Sink hidden,
+            @Nullable Summarizer context,
             Consumer<ConnectionEvent> warner)
             throws IOException {
         Predicate<ConnectionEvent> listener = event -> {
+            if (context != null) {
+                context.add(event);
+            }
             if (events.add(event) || selector.filter().namesBrokerOf(event)) {
                 warner.accept(event);
             }
@@ -137,8 +143,10 @@ final class TrafficExplainer {
                 if (selector.matches(details)) {
                     selected++;
                     shown.accept(entry.exchange(), details);
-                } else if (selector.filter().matchesGroups(details)) {
-                    hidden.accept(entry.exchange(), details);
+                } else if (context != null && selector.filter().matchesGroups(details)) {
+                    context.addHidden(entry.exchange(), details);
+                } else if (context != null) {
+                    context.addOutsideGroups(entry.exchange(), details);
                 }
             }
             losses = traffic.losses();

@@ -43,6 +43,11 @@ public final class ExchangeSelector {
         return filter.matches(details, inspector);
     }
 
+    /** Returns the name for a topic id in base64 if it is known, or else the argument. */
+    public String resolveTopic(String topic) {
+        return inspector.resolveTopic(topic);
+    }
+
     /** Returns the filter. */
     public ExchangeFilter filter() {
         return filter;

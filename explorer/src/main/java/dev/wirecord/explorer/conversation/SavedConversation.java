@@ -202,7 +202,12 @@ public abstract class SavedConversation implements Closeable {
                     return Optional.of(new Entry(exchange, outcome(event.kind(), exchange), event.waitTime()));
                 }
                 if (!listener.test(new ConnectionEvent(
-                        event.kind().name(), event.time(), event.client(), event.broker(), event.detail()))) {
+                        event.kind().name(),
+                        event.time(),
+                        event.client(),
+                        event.broker(),
+                        event.detail(),
+                        event.waitTime()))) {
                     break;
                 }
             }

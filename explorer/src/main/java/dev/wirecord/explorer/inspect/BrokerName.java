@@ -16,6 +16,12 @@ public record BrokerName(String address, int nodeId) {
 
     private static final Pattern IPV6 = Pattern.compile("\\p{XDigit}{0,4}(:\\p{XDigit}{0,4}){2,7}");
 
+    /** Returns the name of a broker as a response advertises it. */
+    public static BrokerName advertised(int nodeId, String host, int port) {
+        return new BrokerName(
+                (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port, nodeId);
+    }
+
     /** Returns the address without the port, and without the brackets of an IPv6 address. */
     public static String hostOf(String address) {
         int colon = address.lastIndexOf(':');
@@ -24,7 +30,7 @@ public record BrokerName(String address, int nodeId) {
     }
 
     /** Expands an IPv6 address, alone or as {@code [host]:port}, as captures write it. Returns any other text unchanged. */
-    static String expandIpv6(String address) {
+    public static String expandIpv6(String address) {
         int end = address.startsWith("[") ? address.indexOf(']') : -1;
         String host = end < 0 ? address : address.substring(1, end);
         if (!IPV6.matcher(host).matches()) {

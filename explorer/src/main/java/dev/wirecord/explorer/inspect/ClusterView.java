@@ -31,7 +31,7 @@ final class ClusterView {
         if (nodeId < 0 || host.length() > MAX_NAME_LENGTH) {
             return;
         }
-        String address = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        String address = BrokerName.advertised(nodeId, host, port).address();
         nodeIds.put(address, nodeId);
         nodeIds.put(BrokerName.expandIpv6(address), nodeId);
         if (host.equals("localhost")) {

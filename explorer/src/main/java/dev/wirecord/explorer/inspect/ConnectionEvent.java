@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.inspect;
 
 import dev.wirecord.explorer.text.VisibleText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -12,8 +13,10 @@ import java.util.Locale;
  * @param client the client's address
  * @param broker the broker's address
  * @param message a lower-case phrase that quotes no payload
+ * @param waitTime for how long a connection attempt had no reply; otherwise zero
  */
-public record ConnectionEvent(String kind, Instant time, String client, String broker, String message) {
+public record ConnectionEvent(
+        String kind, Instant time, String client, String broker, String message, Duration waitTime) {
 
     /** Returns a constant's name as words, such as {@code unmatched response}. */
     public static String words(String constant) {

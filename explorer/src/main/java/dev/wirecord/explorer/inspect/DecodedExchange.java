@@ -10,11 +10,14 @@ public final class DecodedExchange {
     private final Exchange exchange;
     private final ExchangeDetails details;
     private final ApiDecoder decoder;
+    private final boolean isSelected;
+    private boolean isSample;
     private @Nullable FieldValues request;
     private @Nullable FieldValues response;
 
     /** Wraps an inspected exchange. */
-    public DecodedExchange(Exchange exchange, ExchangeDetails details, ApiDecoders decoders) {
+    public DecodedExchange(Exchange exchange, ExchangeDetails details, ApiDecoders decoders, boolean isSelected) {
+        this.isSelected = isSelected;
         this.exchange = exchange;
         this.details = details;
         this.decoder = decoders.of(exchange);
@@ -28,6 +31,26 @@ public final class DecodedExchange {
     /** Returns the result of the inspection. */
     public ExchangeDetails details() {
         return details;
+    }
+
+    /** Returns the decoder of the exchange's API version. */
+    public ApiDecoder decoder() {
+        return decoder;
+    }
+
+    /** Returns whether the filters select the exchange. */
+    public boolean isSelected() {
+        return isSelected;
+    }
+
+    /** Notes that a finding may link to the exchange. */
+    public void markAsSample() {
+        isSample = true;
+    }
+
+    /** Returns whether a finding may link to the exchange, so that a page must keep it. */
+    public boolean isSample() {
+        return isSample;
     }
 
     /** Returns the key of the exchange's connection. */

@@ -1,7 +1,10 @@
 package dev.wirecord.explorer.inspect;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A map that evicts its least recently used entry, so that memory does not grow with the length of a capture. */
@@ -26,6 +29,16 @@ public final class LruMap<K, V> {
         if (entries.size() > capacity) {
             entries.remove(entries.keySet().iterator().next());
         }
+    }
+
+    /** Returns a view of the keys. A call of {@link #get} ends an iteration, because it reorders the entries. */
+    public Set<K> keys() {
+        return Collections.unmodifiableSet(entries.keySet());
+    }
+
+    /** Returns a copy of the values. */
+    public List<V> values() {
+        return List.copyOf(entries.values());
     }
 
     /** Removes an entry and returns its value, or null. */

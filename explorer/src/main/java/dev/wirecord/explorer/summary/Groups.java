@@ -25,10 +25,15 @@ final class Groups {
     private final Set<String> selected = new HashSet<>();
     private final CorrelationIds correlationIds = new CorrelationIds();
     private final ReorderBuffer updates = new ReorderBuffer();
+    private final GroupFindings findings;
     private long omitted;
 
+    Groups(GroupFindings findings) {
+        this.findings = findings;
+    }
+
     /** Adds an exchange. Those that a filter hides count too, or their rebalances would seem to have no cause. */
-    void add(DecodedExchange decoded, boolean isSelected) {
+    void add(DecodedExchange decoded) {
         Exchange exchange = decoded.exchange();
         ExchangeDetails details = decoded.details();
         String type = type(details.apiKey());
@@ -41,7 +46,8 @@ final class Groups {
             omitted++;
             return;
         }
-        if (isSelected) {
+        findings.add(key.id(), decoded);
+        if (decoded.isSelected()) {
             selected.add(key.id());
         }
         GroupHistory history = histories.computeIfAbsent(

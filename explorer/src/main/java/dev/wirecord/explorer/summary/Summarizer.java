@@ -1,7 +1,9 @@
 package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.explorer.findings.Diagnoser;
 import dev.wirecord.explorer.inspect.ApiDecoders;
+import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
@@ -17,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 public final class Summarizer {
 
     private final ApiDecoders decoders;
+    private final Diagnoser diagnoser;
     private final Clients clients = new Clients();
     private final Latencies latencies = new Latencies();
-    private final Groups groups = new Groups();
+    private final GroupFindings groupFindings = new GroupFindings();
+    private final Groups groups = new Groups(groupFindings);
     private final SortedMap<String, Long> errors = new TreeMap<>();
     private final SortedMap<String, Long> incomplete = new TreeMap<>();
     private @Nullable Instant start;
@@ -29,24 +33,44 @@ public final class Summarizer {
     private long withoutResponse;
 
     /** Creates an empty summarizer. */
-    public Summarizer(ApiDecoders decoders) {
+    public Summarizer(ApiDecoders decoders, Diagnoser diagnoser) {
         this.decoders = decoders;
+        this.diagnoser = diagnoser;
     }
 
     /** Adds a selected exchange. */
     public void add(Exchange exchange, ExchangeDetails details) {
+        add(new DecodedExchange(exchange, details, decoders, true));
+    }
+
+    /** Adds a selected exchange, and marks it if a finding may link to it. */
+    public void add(DecodedExchange decoded) {
+        ExchangeDetails details = decoded.details();
         count(details);
-        DecodedExchange decoded = new DecodedExchange(exchange, details, decoders);
-        if (!exchange.isToken()) {
+        if (!decoded.exchange().isToken()) {
             clients.add(details);
         }
         latencies.add(decoded);
-        groups.add(decoded, true);
+        groups.add(decoded);
+        diagnoser.add(decoded);
+    }
+
+    /** Adds a connection event. */
+    public void add(ConnectionEvent event) {
+        diagnoser.add(event);
+        groupFindings.add(event);
     }
 
     /** Adds an exchange that a filter hides. It is not counted, but may be the trigger of a rebalance. */
     public void addHidden(Exchange exchange, ExchangeDetails details) {
-        groups.add(new DecodedExchange(exchange, details, decoders), false);
+        DecodedExchange decoded = new DecodedExchange(exchange, details, decoders, false);
+        groups.add(decoded);
+        diagnoser.add(decoded);
+    }
+
+    /** Adds an exchange outside the selected groups. It is context for findings, but does not count towards the limit of groups. */
+    public void addOutsideGroups(Exchange exchange, ExchangeDetails details) {
+        diagnoser.add(new DecodedExchange(exchange, details, decoders, false));
     }
 
     private void count(ExchangeDetails details) {
@@ -67,7 +91,7 @@ public final class Summarizer {
     }
 
     /**
-     * Returns the summary so far.
+     * Returns the summary. No traffic may be added afterwards.
      *
      * @param warnings sentences about what the file lacks
      */
@@ -76,13 +100,16 @@ public final class Summarizer {
         addLimit(all, Clients.MAX_CLIENTS, "clients", clients.omitted());
         addLimit(all, Latencies.MAX_SERIES, "latency rows", latencies.omitted());
         addLimit(all, Groups.MAX_GROUPS, "groups", groups.omitted());
+        List<Summary.Group> histories = groups.report();
         return new Summary(
+                diagnoser.finish(groupFindings.report(histories)),
                 new Summary.Totals(start, end, requests, withErrors, withoutResponse),
                 new TreeMap<>(errors),
+                diagnoser.errorRows(),
                 new TreeMap<>(incomplete),
                 clients.report(),
                 latencies.report(),
-                groups.report(),
+                histories,
                 events,
                 all);
     }

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.summary;
 
+import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.ErrorRow;
 import dev.wirecord.explorer.inspect.BrokerName;
 import dev.wirecord.explorer.inspect.ClientSoftware;
 import dev.wirecord.explorer.inspect.EventLog;
@@ -11,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The summary of a capture or recording. Strings are not escaped.
  *
+ * @param diagnosis the findings
  * @param totals the overall counts
  * @param errors the number of responses with each error, by name
+ * @param errorRows the errors with their clients, topics and groups; routine ones come last
  * @param incomplete the number of exchanges with each problem, or with each reason for a missing response
  * @param clients the clients; those that use removed API versions come first
  * @param latencies the percentiles, by category, API and broker
@@ -21,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param warnings sentences about what the file or this summary lacks
  */
 public record Summary(
+        Diagnosis diagnosis,
         Totals totals,
         SortedMap<String, Long> errors,
+        List<ErrorRow> errorRows,
         SortedMap<String, Long> incomplete,
         List<Client> clients,
         List<Latency> latencies,

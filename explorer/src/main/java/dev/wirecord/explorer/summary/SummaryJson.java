@@ -3,6 +3,13 @@ package dev.wirecord.explorer.summary;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.explorer.findings.ClientName;
+import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.ErrorRow;
+import dev.wirecord.explorer.findings.EvidenceCommand;
+import dev.wirecord.explorer.findings.Finding;
+import dev.wirecord.explorer.findings.Tally;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import java.util.List;
 import java.util.Objects;
@@ -25,10 +32,17 @@ public final class SummaryJson {
                 .put("requests", totals.requests())
                 .put("withErrors", totals.withErrors())
                 .put("withoutResponse", totals.withoutResponse());
+        Diagnosis diagnosis = summary.diagnosis();
+        addAll(
+                json.putArray("findings"),
+                diagnosis.findings(),
+                (each, finding) -> addFinding(each, finding, diagnosis.command()));
+        diagnosis.unchecked().forEach(json.putArray("unchecked")::add);
         addAll(json.putArray("clients"), summary.clients(), SummaryJson::addClient);
         addAll(json.putArray("latencies"), summary.latencies(), SummaryJson::addLatency);
         addAll(json.putArray("groups"), summary.groups(), SummaryJson::addGroup);
         summary.errors().forEach(json.putObject("errors")::put);
+        addAll(json.putArray("errorsByClient"), summary.errorRows(), SummaryJson::addError);
         summary.incomplete().forEach(json.putObject("incomplete")::put);
         summary.events().counts().forEach(json.putObject("eventCounts")::put);
         addAll(json.putArray("events"), summary.events().events(), SummaryJson::addEvent);
@@ -38,6 +52,38 @@ public final class SummaryJson {
 
     private static <T> void addAll(ArrayNode array, List<T> items, BiConsumer<ObjectNode, T> members) {
         items.forEach(item -> members.accept(array.addObject(), item));
+    }
+
+    private static void addFinding(ObjectNode json, Finding finding, EvidenceCommand command) {
+        Tally tally = finding.tally();
+        json.put("kind", finding.kind().name())
+                .put("message", finding.message())
+                .put("advice", finding.advice())
+                .put("command", command.of(finding))
+                .put("count", tally.count())
+                .put("start", tally.start().toString())
+                .put("end", tally.end().toString())
+                .put("maxWaitMs", tally.maxWait().isZero() ? null : TimeUnit.MILLISECONDS.convert(tally.maxWait()));
+        addAll(json.putArray("clients"), tally.clients(), SummaryJson::addClientName);
+        addAll(json.putArray("brokers"), tally.brokers(), (each, broker) -> broker.addTo(each));
+        tally.apis().forEach(json.putArray("apis")::add);
+        tally.topics().forEach(json.putArray("topics")::add);
+        tally.groups().forEach(json.putArray("groups")::add);
+        tally.errors().stream().map(KafkaError::name).forEach(json.putArray("errors")::add);
+    }
+
+    private static void addError(ObjectNode json, ErrorRow row) {
+        json.put("error", row.error().name())
+                .put("api", row.api())
+                .put("count", row.count())
+                .put("routine", row.isRoutine());
+        addClientName(json, row.client());
+        row.topics().forEach(json.putArray("topics")::add);
+        row.groups().forEach(json.putArray("groups")::add);
+    }
+
+    private static void addClientName(ObjectNode json, @Nullable ClientName client) {
+        json.put("clientId", client == null ? null : client.id()).put("host", client == null ? null : client.host());
     }
 
     private static void addClient(ObjectNode json, Summary.Client client) {

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,13 +41,8 @@ public final class SummaryTables {
                                 "Throttled",
                                 "Responses with a throttle time, which means that a quota was exceeded."),
                         tables.rebalances(),
-                        counts("errors", "Errors", "Error", summary.errors(), UnaryOperator.identity()),
-                        counts(
-                                "incomplete",
-                                "Incomplete exchanges",
-                                "Reason",
-                                summary.incomplete(),
-                                ConnectionEvent::words),
+                        tables.errors(),
+                        tables.incomplete(),
                         tables.events())
                 .filter(table -> !table.rows().isEmpty())
                 .toList();
@@ -179,13 +173,31 @@ public final class SummaryTables {
                 rows);
     }
 
-    private static SummaryTable counts(
-            String id, String title, String column, Map<String, Long> counts, UnaryOperator<String> label) {
-        List<List<String>> rows = counts.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(each -> List.of(label.apply(each.getKey()), count(each.getValue())))
+    private SummaryTable errors() {
+        List<List<String>> rows = summary.errorRows().stream()
+                .map(row -> List.of(
+                        row.error().name(),
+                        count(row.count()),
+                        row.isRoutine() ? "yes" : "no",
+                        row.api(),
+                        row.client() == null ? "others" : row.client().text(),
+                        NameText.of(row.topics(), row.groups())))
                 .toList();
-        return new SummaryTable(id, title, "", List.of(column, "Count"), Set.of(1), rows);
+        return new SummaryTable(
+                "errors",
+                "Errors",
+                "",
+                List.of("Error", "Count", "Routine", "API", "Client", "Topics, groups"),
+                Set.of(1),
+                rows);
+    }
+
+    private SummaryTable incomplete() {
+        List<List<String>> rows = summary.incomplete().entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(each -> List.of(ConnectionEvent.words(each.getKey()), count(each.getValue())))
+                .toList();
+        return new SummaryTable("incomplete", "Incomplete exchanges", "", List.of("Reason", "Count"), Set.of(1), rows);
     }
 
     static String count(long count) {

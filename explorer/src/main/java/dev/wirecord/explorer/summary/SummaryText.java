@@ -1,5 +1,9 @@
 package dev.wirecord.explorer.summary;
 
+import dev.wirecord.explorer.conversation.ClockText;
+import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.Finding;
+import dev.wirecord.explorer.findings.Phrases;
 import dev.wirecord.explorer.text.VisibleText;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -24,9 +28,12 @@ public final class SummaryText {
      * Returns the summary as lines that end with line feeds.
      *
      * @param heading styles a heading
+     * @param wrap fits the lines of a sentence to the terminal
      */
-    public static String of(Summary summary, UnaryOperator<String> heading) {
-        StringBuilder text = new StringBuilder(totals(summary.totals()));
+    public static String of(Summary summary, UnaryOperator<String> heading, UnaryOperator<String> wrap) {
+        StringBuilder text = new StringBuilder(heading.apply("Findings")).append('\n');
+        appendFindings(text, summary.diagnosis(), wrap);
+        text.append('\n').append(totals(summary.totals()));
         for (SummaryTable table : SummaryTables.of(summary)) {
             text.append('\n').append(heading.apply(table.title())).append('\n');
             if (!table.note().isEmpty()) {
@@ -41,6 +48,29 @@ public final class SummaryText {
                             text.append(GAP).append(VisibleText.of(warning)).append('\n'));
         }
         return text.toString();
+    }
+
+    private static void appendFindings(StringBuilder text, Diagnosis diagnosis, UnaryOperator<String> wrap) {
+        ClockText clock = new ClockText();
+        int number = 0;
+        for (Finding finding : diagnosis.worst()) {
+            String label = GAP + ++number + "." + GAP;
+            String indent = " ".repeat(label.length());
+            text.append(wrap.apply(
+                    label + finding.message() + " [" + finding.tally().when(clock::of) + "]\n"));
+            text.append(wrap.apply(indent + finding.advice() + "\n"));
+            // A wrapped command could not be pasted.
+            text.append(indent).append(diagnosis.command().of(finding)).append('\n');
+        }
+        int omitted = diagnosis.findings().size() - number;
+        if (omitted > 0) {
+            text.append(GAP)
+                    .append(Phrases.count(omitted, "more finding"))
+                    .append(": use --json, --site or a filter.\n");
+        }
+        if (!diagnosis.note().isEmpty()) {
+            text.append(wrap.apply(GAP + diagnosis.note() + "\n"));
+        }
     }
 
     private static String totals(Summary.Totals totals) {

@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.timeline;
 
+import dev.wirecord.explorer.findings.Phrases;
+
 /** Collects the lines of an exchange's decoded records up to a size limit, and counts the rest. */
 final class RecordsText {
 
@@ -24,7 +26,7 @@ final class RecordsText {
         return text
                 + (omitted == 0
                         ? ""
-                        : "... " + Counts.of(omitted, "more line")
+                        : "... " + Phrases.count(omitted, "more line")
                                 + "; wirecord explain without --site lists all records.\n");
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.timeline;
 
+import dev.wirecord.explorer.findings.Phrases;
 import dev.wirecord.explorer.inspect.NameText;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,8 +51,8 @@ public final class RowFilter {
     /** Returns a note if a limit has made the filter incomplete. */
     Optional<String> warning() {
         return isIncomplete
-                ? Optional.of("The " + name + " filter covers " + Counts.of(MAX_OPTIONS, name) + ", and " + MAX_PER_ROW
-                        + " per request. Use --" + name + " for the others.")
+                ? Optional.of("The " + name + " filter covers " + Phrases.count(MAX_OPTIONS, name) + ", and "
+                        + MAX_PER_ROW + " per request. Use --" + name + " for the others.")
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.timeline;
 
+import dev.wirecord.explorer.findings.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,7 +43,7 @@ public record TimelineBar(int place, int height, int wrong, int first, String te
         List<TimelineBar> bars = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
             if (counts[i] > 0) {
-                String text = axis.label(i) + ": " + Counts.of(counts[i], "request")
+                String text = axis.label(i) + ": " + Phrases.count(counts[i], "request")
                         + (failures[i] == 0 ? "" : ", " + failures[i] + " with an error or without a response");
                 bars.add(new TimelineBar(i, height(counts[i], max), height(failures[i], max), firsts[i], text));
             }

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.timeline;
 
 import dev.wirecord.explorer.conversation.ExchangeFacts;
+import dev.wirecord.explorer.findings.Tally;
 import java.time.Instant;
 
 /**
@@ -22,6 +23,10 @@ record TimelineEntry(ExchangeFacts facts, Outcome outcome, RowLabels labels, Str
     /** Returns when the response arrived, or {@link #NEVER}. */
     Instant respondedAt() {
         return facts.latency().map(time()::plus).orElse(NEVER);
+    }
+
+    Tally.Sample sample() {
+        return new Tally.Sample(facts.client(), time());
     }
 
     boolean hasErrors() {

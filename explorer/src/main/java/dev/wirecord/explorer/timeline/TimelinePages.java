@@ -4,8 +4,14 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
 import dev.wirecord.explorer.conversation.ExchangeFacts;
+import dev.wirecord.explorer.findings.Diagnoser;
+import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.EvidenceCommand;
+import dev.wirecord.explorer.findings.Phrases;
+import dev.wirecord.explorer.findings.Tally;
 import dev.wirecord.explorer.inspect.ApiDecoder;
 import dev.wirecord.explorer.inspect.BrokerName;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.ExchangeInspector;
@@ -30,8 +36,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the page of a capture or recording into a directory, which works without a server. Frames are written as they arrive, so
@@ -51,6 +59,8 @@ public final class TimelinePages implements Closeable {
             Asset.TIMELINE_STYLE,
             Asset.TIMELINE_SCRIPT);
 
+    private record Candidate(ExchangeDetails details, Outcome outcome, String frames) {}
+
     private final CodecRegistry registry;
     private final boolean withValues;
     private final ExchangeInspector inspector;
@@ -63,6 +73,10 @@ public final class TimelinePages implements Closeable {
     private final RowFilter brokers = new RowFilter("broker");
     private final RowFilter topics = new RowFilter("topic");
     private final RowFilter groups = new RowFilter("group");
+
+    /** The exchanges beyond the limits, which are listed only if a finding links to them. */
+    private final List<Candidate> samples = new ArrayList<>();
+
     private int failures;
     private long omitted;
 
@@ -79,19 +93,35 @@ public final class TimelinePages implements Closeable {
 
     /** Creates pages that also list the decoded records of the given topics. */
     public TimelinePages(CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics) {
-        this(registry, withValues, folder, topics, Limits.DEFAULT);
+        this(registry, withValues, folder, topics, Limits.DEFAULT, null);
+    }
+
+    /** Creates pages for exchanges that the caller inspects, with a summarizer that shares the caller's topic ids. */
+    public TimelinePages(
+            CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics, Summarizer summarizer) {
+        this(registry, withValues, folder, topics, Limits.DEFAULT, summarizer);
     }
 
     TimelinePages(CodecRegistry registry, boolean withValues, Path folder, Limits limits) {
-        this(registry, withValues, folder, TopicMessages.none(), limits);
+        this(registry, withValues, folder, TopicMessages.none(), limits, null);
     }
 
     private TimelinePages(
-            CodecRegistry registry, boolean withValues, Path folder, TopicMessages topics, Limits limits) {
+            CodecRegistry registry,
+            boolean withValues,
+            Path folder,
+            TopicMessages topics,
+            Limits limits,
+            @Nullable Summarizer summarizer) {
         this.registry = registry;
         this.withValues = withValues;
         this.inspector = new ExchangeInspector(registry);
-        this.summarizer = new Summarizer(inspector.decoders());
+        this.summarizer = summarizer != null
+                ? summarizer
+                : new Summarizer(
+                        inspector.decoders(),
+                        new Diagnoser(
+                                inspector::resolveTopic, new EvidenceCommand(registry, EvidenceCommand.ANY_FILE)));
         this.records = new FrameRecords(registry, topics);
         this.folder = folder;
         this.limits = limits;
@@ -110,19 +140,34 @@ public final class TimelinePages implements Closeable {
 
     /** Adds the next exchange, which has already been inspected. */
     public void add(Exchange exchange, ExchangeDetails details) throws IOException {
-        summarizer.add(exchange, details);
+        DecodedExchange decoded = new DecodedExchange(exchange, details, inspector.decoders(), true);
+        summarizer.add(decoded);
         if (entries.size() >= limits.exchanges() + failures) {
             if (!details.isFailure() || failures >= limits.failures()) {
                 omitted++;
+                if (decoded.isSample() && samples.size() < limits.failures()) {
+                    samples.add(new Candidate(details, Outcome.of(exchange), frames(exchange)));
+                }
                 return;
             }
             failures++;
         }
-        entries.add(new TimelineEntry(
-                ExchangeFacts.of(details),
-                Outcome.of(exchange),
-                labels(details),
-                exchange.isToken() ? "" : frames(exchange)));
+        list(new Candidate(details, Outcome.of(exchange), frames(exchange)));
+    }
+
+    private void list(Candidate row) {
+        entries.add(
+                new TimelineEntry(ExchangeFacts.of(row.details()), row.outcome(), labels(row.details()), row.frames()));
+    }
+
+    /** Lists the exchanges beyond the limits that findings link to. */
+    private void listSamples(Diagnosis diagnosis) {
+        Set<Tally.Sample> linked = diagnosis.findings().stream()
+                .flatMap(finding -> finding.tally().samples().stream())
+                .collect(Collectors.toSet());
+        samples.removeIf(row -> !linked.contains(Tally.Sample.of(row.details())));
+        samples.forEach(this::list);
+        omitted -= samples.size();
     }
 
     private RowLabels labels(ExchangeDetails details) {
@@ -143,6 +188,9 @@ public final class TimelinePages implements Closeable {
     }
 
     private String frames(Exchange exchange) throws IOException {
+        if (exchange.isToken()) {
+            return "";
+        }
         ApiDecoder decoder = inspector.decoders().of(exchange);
         Redactor redactor = withValues ? decoder.redactor() : new Redactor(decoder.registry());
         RecordsText decoded = new RecordsText(scripts.maxWholeSize());
@@ -173,6 +221,7 @@ public final class TimelinePages implements Closeable {
             return all;
         }
         scripts.finish();
+        listSamples(summary.diagnosis());
         if (omitted > 0) {
             all.add(0, omittedNote());
         }
@@ -190,7 +239,15 @@ public final class TimelinePages implements Closeable {
                 entries.stream().map(TimelineEntry::labels).toList());
         write(
                 INDEX,
-                Templates.render("timeline", Map.of("page", page, "overview", overview))
+                Templates.render(
+                                "timeline",
+                                Map.of(
+                                        "page",
+                                        page,
+                                        "overview",
+                                        overview,
+                                        "findings",
+                                        new TimelineFindings(summary.diagnosis(), entries, page.rows())))
                         .getBytes(StandardCharsets.UTF_8));
         write("assets/schemas.js", WrittenSchemas.script(registry).getBytes(StandardCharsets.UTF_8));
         for (Asset asset : ASSETS) {
@@ -200,11 +257,12 @@ public final class TimelinePages implements Closeable {
     }
 
     private String omittedNote() {
-        return Counts.of(omitted + entries.size(), "request") + " are too many for a page: it lists the first "
-                + Counts.of(limits.exchanges(), "request")
+        return Phrases.count(omitted + entries.size(), "request") + " are too many for a page: it lists the first "
+                + Phrases.count(limits.exchanges(), "request")
                 + (failures == 0
                         ? ""
-                        : ", and " + Counts.of(failures, "later one") + " with an error or without a response")
+                        : ", and " + Phrases.count(failures, "later one") + " with an error or without a response")
+                + (samples.isEmpty() ? "" : ". It also lists those that findings link to")
                 + ". The summary covers all. Use --only, --broker, --topic or --group to list others.";
     }
 

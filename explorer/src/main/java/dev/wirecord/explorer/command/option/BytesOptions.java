@@ -117,7 +117,7 @@ public final class BytesOptions {
     }
 
     /** Returns the files to read, with a hyphen for standard input; none if the arguments are bytes. */
-    private List<Path> paths() {
+    List<Path> paths() {
         List<Path> arguments = named();
         if (!given.isEmpty() && !given.equals(List.of(InputFile.STANDARD))) {
             return arguments;

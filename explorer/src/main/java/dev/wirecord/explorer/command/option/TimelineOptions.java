@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.explorer.summary.Summarizer;
 import dev.wirecord.explorer.timeline.TimelinePages;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,8 @@ public final class TimelineOptions {
     }
 
     /** Creates the writer of the requested page. */
-    public TimelinePages open(CodecRegistry registry, TopicMessages topics) {
-        return new TimelinePages(registry, !withoutValues, requireNonNull(site), topics);
+    public TimelinePages open(CodecRegistry registry, TopicMessages topics, Summarizer summarizer) {
+        return new TimelinePages(registry, !withoutValues, requireNonNull(site), topics, summarizer);
     }
 
     /** Returns the path of the requested page. */

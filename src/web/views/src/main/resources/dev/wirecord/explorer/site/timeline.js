@@ -309,7 +309,7 @@
   filter();
   addEventListener("hashchange", go);
   // A link to the current fragment fires no hashchange event.
-  document.querySelectorAll(".found a, .bars a").forEach((each) => each.addEventListener("click", () => {
+  document.querySelectorAll(".findings a, .found a, .bars a").forEach((each) => each.addEventListener("click", () => {
     if (each.getAttribute("href") === location.hash) {
       go();
     }

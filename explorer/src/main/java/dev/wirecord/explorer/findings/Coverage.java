@@ -1,0 +1,89 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.explorer.inspect.ConnectionEvent;
+import dev.wirecord.explorer.inspect.DecodedExchange;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.ExchangeOutcome;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the traffic that could not be checked, so that the absence of findings does not pass for health. */
+final class Coverage {
+
+    private long requests;
+    private long hidden;
+    private long undecoded;
+    private long unknownOutcomes;
+    private long tlsConnections;
+    private long undecodedEvents;
+    private boolean isOverLimit;
+    private Instant end = Instant.MIN;
+
+    void add(DecodedExchange exchange) {
+        ExchangeDetails details = exchange.details();
+        Instant time = details.time().plus(details.timeInFlight());
+        end = time.isAfter(end) ? time : end;
+        requests++;
+        if (!exchange.isSelected()) {
+            hidden++;
+        } else if (details.outcome() == ExchangeOutcome.RESPONSE_MISSING
+                || details.outcome() == ExchangeOutcome.REQUESTS_ONLY
+                || details.outcome() == ExchangeOutcome.RESPONSE_NOT_RECORDED) {
+            unknownOutcomes++;
+        } else if (!details.problems().isEmpty()) {
+            undecoded++;
+        }
+    }
+
+    void add(ConnectionEvent event) {
+        switch (event.kind()) {
+            case "TLS" -> tlsConnections++;
+            case "GAP", "AMBIGUOUS_START", "RESPONSES_ONLY", "MALFORMED_FRAME" -> undecodedEvents++;
+            default -> {}
+        }
+    }
+
+    void addUnknownOutcomes(long count) {
+        unknownOutcomes += count;
+    }
+
+    /** Returns the time at which the last exchange ended. */
+    Instant end() {
+        return end;
+    }
+
+    /** Returns the value of a key, and creates it if necessary. Returns null, and notes the omission, if the map is full. */
+    <K, V> @Nullable V entry(Map<K, V> map, K key, int limit, Supplier<V> factory) {
+        if (map.size() >= limit && !map.containsKey(key)) {
+            isOverLimit = true;
+            return null;
+        }
+        return map.computeIfAbsent(key, any -> factory.get());
+    }
+
+    List<String> report() {
+        List<String> phrases = new ArrayList<>();
+        addCount(phrases, tlsConnections, "TLS connection", "");
+        addCount(phrases, hidden, "request", " that the filters hide");
+        addCount(phrases, unknownOutcomes, "request", " with an unknown outcome");
+        addCount(phrases, undecoded, "exchange", " that could not be fully decoded");
+        addCount(phrases, undecodedEvents, "missing or undecodable part", " of connections");
+        if (isOverLimit) {
+            phrases.add("clients, brokers or topics beyond the summary's limits (use a filter)");
+        }
+        if (requests == 0 && phrases.isEmpty()) {
+            phrases.add("requests, because the input has none");
+        }
+        return phrases;
+    }
+
+    private static void addCount(List<String> phrases, long count, String unit, String rest) {
+        if (count > 0) {
+            phrases.add(Phrases.count(count, unit) + rest);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.explorer.inspect.ConnectionEvent;
+import dev.wirecord.explorer.inspect.DecodedExchange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Passes exchanges and connection events to the detectors, and ranks their findings. Its memory is bounded. Not thread-safe. */
+public final class Diagnoser {
+
+    private final EvidenceCommand command;
+    private final Coverage coverage = new Coverage();
+    private final Routes routes;
+    private final ResponseErrors errors;
+    private final FailedConnections failedConnections = new FailedConnections(coverage);
+    private final Disconnects disconnects = new Disconnects(coverage);
+    private final SecurityFailures security = new SecurityFailures(coverage);
+    private final Waits waits = new Waits(coverage);
+    private final PollTimeouts pollTimeouts = new PollTimeouts(coverage);
+
+    /** Creates a diagnoser; {@code topicNames} resolves topic ids in base64. */
+    public Diagnoser(UnaryOperator<String> topicNames, EvidenceCommand command) {
+        this.command = command;
+        this.routes = new Routes(coverage, topicNames);
+        this.errors = new ResponseErrors(coverage, topicNames);
+    }
+
+    /** Adds an exchange. One that a filter hides is only context, such as the successful retry after an error. */
+    public void add(DecodedExchange exchange) {
+        coverage.add(exchange);
+        routes.add(exchange);
+        pollTimeouts.add(exchange);
+        boolean isSecurityFailure = security.add(exchange);
+        errors.add(exchange, isSecurityFailure);
+        disconnects.add(exchange, isSecurityFailure || waits.add(exchange));
+    }
+
+    /** Adds a connection event. */
+    public void add(ConnectionEvent event) {
+        coverage.add(event);
+        routes.add(event);
+        failedConnections.add(event);
+        security.add(event);
+    }
+
+    /** Returns all errors with their clients, including routine ones. */
+    public List<ErrorRow> errorRows() {
+        return errors.rows();
+    }
+
+    /** Returns the diagnosis, including findings from elsewhere. No traffic may be added afterwards. */
+    public Diagnosis finish(List<Finding> others) {
+        List<Finding> findings = new ArrayList<>(others);
+        failedConnections.report(routes, findings);
+        security.report(findings);
+        disconnects.report(findings);
+        waits.report(findings);
+        errors.report(findings);
+        pollTimeouts.report(findings);
+        findings.addAll(new UncontactedBrokers(routes, coverage.end()).report(findings));
+        findings.sort(Comparator.comparing(Finding::kind)
+                .thenComparing(finding -> -finding.tally().count())
+                .thenComparing(finding -> finding.tally().start()));
+        return new Diagnosis(findings, coverage.report(), command);
+    }
+}

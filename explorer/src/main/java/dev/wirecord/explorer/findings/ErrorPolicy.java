@@ -1,0 +1,62 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+
+/** Decides when an error code is a finding. */
+enum ErrorPolicy {
+    /** Never: it is a step of the protocol, or reports that there was nothing to do. */
+    ROUTINE,
+    /** If it persists: healthy clients get it again and again, but briefly. */
+    RECURRING,
+    /** Unless a retry soon succeeds: healthy clients get it when they start, or when a leader or coordinator moves. */
+    TRANSIENT,
+    /** Always. */
+    FAILURE;
+
+    static ErrorPolicy of(KafkaError error, int apiKey) {
+        return switch (error) {
+            case MEMBER_ID_REQUIRED,
+                    REBALANCE_IN_PROGRESS,
+                    DUPLICATE_SEQUENCE_NUMBER,
+                    TOPIC_ALREADY_EXISTS,
+                    ELECTION_NOT_NEEDED,
+                    NEW_LEADER_ELECTED,
+                    OFFSET_MOVED_TO_TIERED_STORAGE,
+                    UNKNOWN_SUBSCRIPTION_ID -> ROUTINE;
+            // Clients fall back to a lower ApiVersions version, and to DescribeGroups for a classic group.
+            case UNSUPPORTED_VERSION, GROUP_ID_NOT_FOUND ->
+                apiKey == ApiKeys.API_VERSIONS || apiKey == ApiKeys.CONSUMER_GROUP_DESCRIBE ? ROUTINE : FAILURE;
+            case CONCURRENT_TRANSACTIONS,
+                    UNSTABLE_OFFSET_COMMIT,
+                    STALE_MEMBER_EPOCH,
+                    FETCH_SESSION_ID_NOT_FOUND,
+                    INVALID_FETCH_SESSION_EPOCH,
+                    FETCH_SESSION_TOPIC_ID_ERROR,
+                    SHARE_SESSION_NOT_FOUND,
+                    INVALID_SHARE_SESSION_EPOCH -> RECURRING;
+            case UNKNOWN_TOPIC_OR_PARTITION,
+                    UNKNOWN_TOPIC_ID,
+                    LEADER_NOT_AVAILABLE,
+                    NOT_LEADER_OR_FOLLOWER,
+                    FENCED_LEADER_EPOCH,
+                    UNKNOWN_LEADER_EPOCH,
+                    OFFSET_NOT_AVAILABLE,
+                    REPLICA_NOT_AVAILABLE,
+                    NOT_COORDINATOR,
+                    COORDINATOR_NOT_AVAILABLE,
+                    COORDINATOR_LOAD_IN_PROGRESS,
+                    NOT_CONTROLLER -> TRANSIENT;
+            default -> FAILURE;
+        };
+    }
+
+    /** Returns the rank of an error's finding. An evicted member rejoins by itself, although Kafka does not call that retriable. */
+    static Finding.Kind kind(KafkaError error) {
+        return switch (error) {
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH ->
+                Finding.Kind.RETRIABLE_ERROR;
+            default -> error.isRetriable() ? Finding.Kind.RETRIABLE_ERROR : Finding.Kind.ERROR;
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explorer.inspect.DecodedExchange;
+import dev.wirecord.explorer.inspect.Fields;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The roles for which a client must connect to one particular broker. */
+enum Role {
+    LEADER,
+    COORDINATOR;
+
+    /** Returns the role that serves an API; null if any broker does. */
+    static @Nullable Role of(DecodedExchange exchange) {
+        return switch (exchange.details().apiKey()) {
+            case ApiKeys.PRODUCE,
+                    ApiKeys.FETCH,
+                    ApiKeys.SHARE_FETCH,
+                    ApiKeys.LIST_OFFSETS,
+                    ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+                    ApiKeys.DELETE_RECORDS,
+                    ApiKeys.DESCRIBE_PRODUCERS -> LEADER;
+            case ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.END_TXN, ApiKeys.DESCRIBE_TRANSACTIONS -> COORDINATOR;
+            case ApiKeys.INIT_PRODUCER_ID ->
+                Fields.string(exchange.request(), "TransactionalId").isEmpty() ? null : COORDINATOR;
+            case ApiKeys.FIND_COORDINATOR, ApiKeys.LIST_GROUPS -> null;
+            default -> exchange.details().groups().isEmpty() ? null : COORDINATOR;
+        };
+    }
+
+    /** Returns what a tally's topics and groups need a broker for, as in {@code a leader of topic orders}; empty without names. */
+    static String describe(Tally tally) {
+        List<String> roles = new ArrayList<>();
+        if (!tally.topics().isEmpty()) {
+            roles.add("a leader of " + Phrases.names("topic", tally.topics()));
+        }
+        if (!tally.groups().isEmpty()) {
+            roles.add("the coordinator of " + Phrases.names("group", tally.groups()));
+        }
+        return String.join(" and ", roles);
+    }
+}

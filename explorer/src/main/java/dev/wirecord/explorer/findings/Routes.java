@@ -1,0 +1,194 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explorer.inspect.ConnectionEvent;
+import dev.wirecord.explorer.inspect.DecodedExchange;
+import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.LruMap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks which brokers each client is told to use, and which addresses it does use. */
+final class Routes {
+
+    private static final int MAX_CLIENTS = 5_000;
+    private static final int MAX_REFERRALS = 10_000;
+    private static final int MAX_ADDRESSES = 2_000;
+    private static final int MAX_ADDRESSES_PER_CLIENT = 100;
+
+    /** What one client has done. */
+    static final class Activity {
+        /** The addresses of all its requests. */
+        final Set<String> contacted = new HashSet<>();
+        /** The addresses of its requests to leaders and coordinators. */
+        final Set<String> used = new HashSet<>();
+
+        /** Whether it is a producer or consumer. Admin clients and monitoring tools look up leaders without needing them. */
+        boolean needsLeaders;
+
+        boolean isJava;
+        boolean isStartCaptured;
+        Instant lastOtherCause = Instant.MIN;
+
+        boolean isComplete() {
+            return contacted.size() < MAX_ADDRESSES_PER_CLIENT;
+        }
+    }
+
+    /** The Metadata or FindCoordinator responses that referred one client to one broker. */
+    static final class Referral {
+        final Key key;
+        final Activity activity;
+        final Tally lookups = new Tally();
+        private final Repetition repetition = new Repetition();
+
+        /** Whether the client requested a topic or coordinator that this broker has. */
+        boolean isRequested;
+
+        boolean isRetried;
+
+        Referral(Key key, Activity activity) {
+            this.key = key;
+            this.activity = activity;
+        }
+    }
+
+    record Key(ClientName client, Endpoint broker, Role role) {}
+
+    private final Coverage coverage;
+    private final Topology topology;
+    private final Map<ClientName, Activity> activities = new HashMap<>();
+    private final Map<Key, Referral> referrals = new LinkedHashMap<>();
+
+    /** When each address last had a request or a TLS connection. */
+    private final LruMap<String, Instant> lastContact = new LruMap<>(MAX_ADDRESSES);
+
+    private final LruMap<String, Boolean> serving = new LruMap<>(MAX_ADDRESSES);
+
+    Routes(Coverage coverage, UnaryOperator<String> topicNames) {
+        this.coverage = coverage;
+        this.topology = new Topology(topicNames);
+    }
+
+    void add(ConnectionEvent event) {
+        if (event.kind().equals("TLS")) {
+            addContact(Endpoint.keyOf(event.broker()), event.time());
+        }
+    }
+
+    private void addContact(String address, Instant time) {
+        Instant last = lastContact.get(address);
+        if (last == null || time.isAfter(last)) {
+            lastContact.put(address, time);
+        }
+    }
+
+    void add(DecodedExchange exchange) {
+        ExchangeDetails details = exchange.details();
+        String address = Endpoint.keyOf(details.broker().address());
+        addContact(address, details.time());
+        Role role = Role.of(exchange);
+        if (role != null) {
+            serving.put(address, true);
+            topology.infer(address, role, exchange);
+        }
+        ClientName client = ClientName.of(details);
+        Activity activity = exchange.isSelected()
+                ? coverage.entry(activities, client, MAX_CLIENTS, Activity::new)
+                : activities.get(client);
+        if (activity != null) {
+            update(activity, exchange, address, role);
+        }
+        if (details.apiKey() == ApiKeys.METADATA) {
+            refer(exchange, activity, Role.LEADER, topology.addMetadata(exchange.response()));
+        } else if (details.apiKey() == ApiKeys.FIND_COORDINATOR) {
+            refer(exchange, activity, Role.COORDINATOR, topology.addCoordinators(exchange));
+        }
+    }
+
+    private static void update(Activity activity, DecodedExchange exchange, String address, @Nullable Role role) {
+        ExchangeDetails details = exchange.details();
+        if (activity.isComplete()) {
+            activity.contacted.add(address);
+            if (role != null) {
+                activity.used.add(address);
+            }
+        }
+        activity.isJava |= details.software().name().equals("apache-kafka-java");
+        activity.isStartCaptured |= details.apiKey() == ApiKeys.API_VERSIONS;
+        activity.needsLeaders |= switch (details.apiKey()) {
+            case ApiKeys.PRODUCE,
+                    ApiKeys.FETCH,
+                    ApiKeys.SHARE_FETCH,
+                    ApiKeys.JOIN_GROUP,
+                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                    ApiKeys.INIT_PRODUCER_ID -> true;
+            case ApiKeys.METADATA ->
+                !details.topics().isEmpty()
+                        && !(exchange.request().get("AllowAutoTopicCreation") instanceof Boolean isAllowed
+                                && !isAllowed);
+            default -> false;
+        };
+        // Clients also refresh their metadata after errors and in rebalances.
+        if ((details.isFailure() && details.apiKey() != ApiKeys.API_VERSIONS)
+                || details.apiKey() == ApiKeys.JOIN_GROUP) {
+            activity.lastOtherCause = details.time();
+        }
+    }
+
+    private void refer(
+            DecodedExchange exchange, @Nullable Activity activity, Role role, Map<Endpoint, Set<String>> brokers) {
+        ExchangeDetails details = exchange.details();
+        if (activity == null || !exchange.isSelected()) {
+            return;
+        }
+        int subject =
+                new HashSet<>(details.topics()).hashCode() + details.groups().hashCode();
+        brokers.forEach((broker, names) -> {
+            Key key = new Key(ClientName.of(details), broker, role);
+            Referral referral = coverage.entry(referrals, key, MAX_REFERRALS, () -> new Referral(key, activity));
+            if (referral == null) {
+                return;
+            }
+            referral.lookups.add(exchange, Duration.ZERO);
+            if (role == Role.COORDINATOR) {
+                referral.isRequested = true;
+                referral.lookups.addNames(List.of(), List.copyOf(names));
+            } else if (!details.topics().isEmpty() && !names.isEmpty()) {
+                referral.isRequested = true;
+                referral.lookups.addNames(List.copyOf(names), List.of());
+            }
+            referral.isRetried |= referral.repetition.add(details.time(), subject, activity.lastOtherCause);
+        });
+    }
+
+    Topology topology() {
+        return topology;
+    }
+
+    Collection<Referral> referrals() {
+        return referrals.values();
+    }
+
+    @Nullable Instant lastContact(String address) {
+        return lastContact.get(address);
+    }
+
+    Set<String> contactedAddresses() {
+        return lastContact.keys();
+    }
+
+    /** Returns the addresses that any client used as a leader or coordinator. */
+    Set<String> servingAddresses() {
+        return serving.keys();
+    }
+}

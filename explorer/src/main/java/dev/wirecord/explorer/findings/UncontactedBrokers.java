@@ -1,0 +1,116 @@
+package dev.wirecord.explorer.findings;
+
+import dev.wirecord.explorer.findings.Routes.Activity;
+import dev.wirecord.explorer.findings.Routes.Referral;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds leaders and coordinators that a client needs but never contacts, typically because their host name does not resolve. Missing
+ * traffic alone proves little: a client may not use every partition, and a capture may cover only one broker. So the client must also
+ * repeat its lookup, or stop after it.
+ */
+final class UncontactedBrokers {
+
+    /** The time that a client gets to connect before the capture ends. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private final Routes routes;
+    private final Topology topology;
+    private final Instant end;
+
+    UncontactedBrokers(Routes routes, Instant end) {
+        this.routes = routes;
+        this.topology = routes.topology();
+        this.end = end;
+    }
+
+    /** Returns the findings, except for clients whose lookups a worse finding explains. */
+    List<Finding> report(List<Finding> others) {
+        Set<ClientName> explained = others.stream()
+                .filter(finding -> finding.kind().compareTo(Finding.Kind.BROKER_NOT_CONTACTED) < 0)
+                .flatMap(finding -> finding.tally().clients().stream())
+                .collect(Collectors.toSet());
+        Map<Endpoint, Tally> byBroker = new LinkedHashMap<>();
+        for (Referral referral : routes.referrals()) {
+            if (!explained.contains(referral.key.client()) && isUncontacted(referral) && isNeeded(referral)) {
+                byBroker.computeIfAbsent(referral.key.broker(), any -> new Tally())
+                        .addAll(referral.lookups);
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        byBroker.forEach((broker, tally) -> findings.add(finding(broker, tally)));
+        return findings;
+    }
+
+    private boolean isUncontacted(Referral referral) {
+        Endpoint broker = referral.key.broker();
+        Activity activity = referral.activity;
+        return activity.isComplete()
+                && !activity.contacted.contains(broker.key())
+                && activity.used.stream().allMatch(address -> {
+                    Endpoint other = topology.at(address);
+                    return other != null && other.nodeId() != broker.nodeId();
+                });
+    }
+
+    private boolean isNeeded(Referral referral) {
+        Activity activity = referral.activity;
+        if (referral.isRequested && (activity.needsLeaders || referral.key.role() == Role.COORDINATOR)) {
+            return referral.isRetried || hasStalled(referral);
+        }
+        // Any client needs one of the advertised brokers once it has bootstrapped.
+        return referral.isRetried
+                && activity.used.isEmpty()
+                && activity.contacted.stream()
+                        .noneMatch(address -> topology.at(address) != null || mayResolveTo(referral, address));
+    }
+
+    /** Returns whether a client did nothing after its first lookups, although the capture would show it. */
+    private boolean hasStalled(Referral referral) {
+        Activity activity = referral.activity;
+        boolean mayBeCapturedAtOneBroker = !topology.hasOneBroker()
+                && activity.contacted.stream()
+                        .anyMatch(address -> topology.at(address) != null
+                                || routes.servingAddresses().contains(address));
+        // kcat -L looks like a producer that stops after its lookup.
+        boolean mayBeTool = !activity.isJava
+                && referral.key.role() == Role.LEADER
+                && activity.contacted.stream().anyMatch(address -> mayResolveTo(referral, address));
+        boolean hadTime = routes.servingAddresses().isEmpty()
+                || referral.lookups.start().plus(GRACE).isBefore(end);
+        return activity.used.isEmpty()
+                && activity.isStartCaptured
+                && hadTime
+                && !mayBeCapturedAtOneBroker
+                && !mayBeTool;
+    }
+
+    private static boolean mayResolveTo(Referral referral, String address) {
+        Endpoint broker = referral.key.broker();
+        return broker.isHostName() && address.endsWith(":" + broker.port());
+    }
+
+    private static Finding finding(Endpoint broker, Tally lookups) {
+        String roles = Role.describe(lookups);
+        String message = lookups.who() + " never contacted " + broker.name().text() + ", which "
+                + Phrases.count(lookups.count(), "response") + " advertised"
+                + (roles.isEmpty() ? "." : " as " + roles + ".");
+        Evidence evidence =
+                new Evidence().anyOf("--only", lookups.apis()).clients(lookups).trees();
+        lookups.setBroker(broker.name());
+        return new Finding(
+                Finding.Kind.BROKER_NOT_CONTACTED,
+                message,
+                "Check that the client can " + (broker.isHostName() ? "resolve and " : "")
+                        + "reach this address from advertised.listeners, and that the capture includes it.",
+                lookups,
+                evidence);
+    }
+}
