@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 /** The options --errors, --client and --min-latency, and the wait of a request without a response. */
 class FailureFiltersTest {
 
-    private static final int FIN = 17;
-
     private final TestCapture capture = new TestCapture();
 
     FailureFiltersTest() {
@@ -23,7 +21,7 @@ class FailureFiltersTest {
         capture.connect("fenced", 2)
                 .call(20, 22, 4, request, new HeartbeatResponseData())
                 .call(30, 32, 4, request, error);
-        capture.connect("stuck", 3).request(40, 4, request).send(30_040, true, FIN);
+        capture.connect("stuck", 3).request(40, 4, request).send(30_040, true, TestCapture.FIN);
     }
 
     @Test

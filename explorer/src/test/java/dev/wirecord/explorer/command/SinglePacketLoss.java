@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,7 +19,7 @@ final class SinglePacketLoss {
     private SinglePacketLoss() {}
 
     /**
-     * Asserts that the complete capture has the given triggers, and that no loss adds a trigger other than NOT_VISIBLE or hides more
+     * Asserts that the complete capture has the given triggers, and that no loss adds a finding or a trigger other than NOT_VISIBLE or hides more
      * than one.
      *
      * @param expected the generation, cause and client id of each rebalance
@@ -31,6 +32,9 @@ final class SinglePacketLoss {
         List<String> allowed = Stream.concat(causes.stream(), Stream.of(alsoTrue))
                 .flatMap(cause -> Stream.of(cause, cause.replaceFirst("^\\d+", "null")))
                 .toList();
+        List<String> findings = new ArrayList<>(new Findings(capture).kinds());
+        // These captures have no bare ACKs, so nothing reveals the loss of a connection's last response.
+        findings.add("NO_RESPONSE");
         int packet = 1;
         for (int start = FILE_HEADER, end; start < capture.length; start = end, packet++) {
             end = start + RECORD_HEADER + ByteBuffer.wrap(capture).getInt(start + 8);
@@ -38,7 +42,9 @@ final class SinglePacketLoss {
                     .put(capture, 0, start)
                     .put(capture, end, capture.length - end)
                     .array();
-            List<String> actual = triggers(lossy);
+            Findings result = new Findings(lossy);
+            assertTrue(findings.containsAll(result.kinds()), "without packet " + packet + ": " + result.first());
+            List<String> actual = triggers(result.summary());
             String message = "without packet " + packet + ": " + actual + ", but the triggers are " + expected;
             assertTrue(allowed.containsAll(visibleCauses(actual)), message);
             assertTrue(visibleCauses(actual).size() >= causes.size() - 1, message);
@@ -55,8 +61,10 @@ final class SinglePacketLoss {
 
     /** Returns the generation, cause and client id of each rebalance. */
     static List<String> triggers(byte[] capture) {
-        JsonNode summary =
-                Run.withInput(capture, "explain", "--summary", "--json").json();
+        return triggers(new Findings(capture).summary());
+    }
+
+    private static List<String> triggers(JsonNode summary) {
         return rows(summary.at("/groups/0/rebalances"), "generation", "cause", "clientId");
     }
 }

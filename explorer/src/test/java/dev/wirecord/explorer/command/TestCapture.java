@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.explorer.json.JsonTexts;
 import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,9 +24,10 @@ import org.apache.kafka.common.requests.RequestUtils;
 final class TestCapture {
 
     static final int SYN = 2;
+    static final int ACK = 16;
+    static final int FIN = 17;
     static final int RESET = 20;
-
-    private static final int DATA = 24;
+    static final int DATA = 24;
     private static final int RAW_IP = 101;
 
     private record Packet(long millis, ByteBuffer bytes) {}
@@ -35,7 +37,14 @@ final class TestCapture {
 
     /** Opens a connection from 192.0.2.1 to port 9092 of 192.0.2.{@code broker}. */
     Connection connect(String clientId, int broker) {
-        return new Connection(clientId, broker).send(0, true, SYN).send(0, false, SYN | 16);
+        return new Connection(clientId, broker).send(0, true, SYN).send(0, false, SYN | ACK);
+    }
+
+    /** Sends a SYN from 192.0.2.1 to an IPv4 address. */
+    Connection attempt(long millis, InetSocketAddress broker) {
+        return new Connection(
+                        "", ByteBuffer.wrap(broker.getAddress().getAddress()).getInt(), broker.getPort())
+                .send(millis, true, SYN);
     }
 
     /** Adds a connection attempt that the broker's host rejects. */
@@ -47,14 +56,20 @@ final class TestCapture {
     final class Connection {
 
         private final String clientId;
-        private final int broker;
+        private final int brokerHost;
+        private final int brokerPort;
         private final int port = nextPort++;
         private final int[] sequence = {1_000, 5_000};
         private int correlationId;
 
         private Connection(String clientId, int broker) {
+            this(clientId, 0xc0000200 + broker, 9092);
+        }
+
+        private Connection(String clientId, int brokerHost, int brokerPort) {
             this.clientId = clientId;
-            this.broker = broker;
+            this.brokerHost = brokerHost;
+            this.brokerPort = brokerPort;
         }
 
         Connection call(long from, long to, int version, ApiMessage request, ApiMessage response) {
@@ -115,8 +130,8 @@ final class TestCapture {
 
         Connection send(long millis, boolean fromClient, int flags, byte... payload) {
             int side = fromClient ? 0 : 1;
-            int[] hosts = {0xc0000201, 0xc0000200 + broker};
-            int[] ports = {port, 9092};
+            int[] hosts = {0xc0000201, brokerHost};
+            int[] ports = {port, brokerPort};
             ByteBuffer packet = ByteBuffer.allocate(40 + payload.length);
             packet.putInt(0x45000000 + packet.capacity()).putInt(0x4000).putInt(0x40060000);
             packet.putInt(hosts[side]).putInt(hosts[1 - side]);
@@ -185,6 +200,10 @@ final class TestCapture {
         ByteBuffer bytes = ByteBuffer.allocate(4 * values.length);
         bytes.asIntBuffer().put(values);
         return bytes.array();
+    }
+
+    Findings findings(String... options) {
+        return new Findings(bytes(), options);
     }
 
     Run explain(String... options) {

@@ -9,7 +9,10 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -48,6 +51,51 @@ final class TestMessages {
                         .setName("orders")
                         .setTopicId(ORDERS));
         return metadata;
+    }
+
+    /** Advertises each host on port 9092 as the leader of one partition of "orders". Node ids start at 1. */
+    static MetadataResponseData leaders(String... hosts) {
+        MetadataResponseData metadata = new MetadataResponseData();
+        var topic = new MetadataResponseData.MetadataResponseTopic()
+                .setName("orders")
+                .setTopicId(ORDERS);
+        for (int i = 0; i < hosts.length; i++) {
+            metadata.brokers()
+                    .add(new MetadataResponseData.MetadataResponseBroker()
+                            .setNodeId(i + 1)
+                            .setHost(hosts[i])
+                            .setPort(9092));
+            topic.partitions()
+                    .add(new MetadataResponseData.MetadataResponsePartition()
+                            .setPartitionIndex(i)
+                            .setLeaderId(i + 1));
+        }
+        metadata.topics().add(topic);
+        return metadata;
+    }
+
+    static MetadataRequestData lookup() {
+        return new MetadataRequestData()
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName("orders")));
+    }
+
+    static ProduceRequestData produce() {
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) -1);
+        request.topicData()
+                .add(new ProduceRequestData.TopicProduceData().setName("orders").setTopicId(ORDERS));
+        return request;
+    }
+
+    static ProduceResponseData produced(int partition, Errors error) {
+        ProduceResponseData response = new ProduceResponseData();
+        response.responses()
+                .add(new ProduceResponseData.TopicProduceResponse()
+                        .setName("orders")
+                        .setTopicId(ORDERS)
+                        .setPartitionResponses(List.of(new ProduceResponseData.PartitionProduceResponse()
+                                .setIndex(partition)
+                                .setErrorCode(error.code()))));
+        return response;
     }
 
     static FetchRequestData fetch(int epoch, Uuid... topics) {

@@ -235,6 +235,36 @@ class TimelinePagesTest {
     }
 
     @Test
+    void aFindingLinksToItsExchangeBeyondTheLimit() throws IOException {
+        List<Exchange> exchanges = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            exchanges.add(heartbeat(HOSTILE));
+            answer(exchanges.get(i), i == 8 ? 4_000 : 1, 0);
+        }
+
+        String html = write(new Limits(3, 1, 2_000, Long.MAX_VALUE), true, exchanges);
+
+        String findings = html.substring(html.indexOf("id=\"findings\""), html.indexOf("class=\"facts\""));
+        assertTrue(findings.contains("<a href=\"#4\">#4 Heartbeat</a>"), findings);
+        assertFalse(findings.contains("<script"), findings);
+        assertTrue(rows(html).get(3).contains("4000.0 ms"), html);
+        assertTrue(html.contains("10 requests are too many"), html);
+    }
+
+    @Test
+    void aRecordedRequestWaitedUntilTheEntriesBeforeItEnded() throws IOException {
+        Exchange stuck = heartbeat("stuck");
+        now = now.plusSeconds(30);
+        Exchange later = heartbeat("other");
+        answer(later, 1, 0);
+
+        String html = write(Limits.DEFAULT, true, List.of(later, stuck));
+
+        assertTrue(html.contains("did not respond to 1 Heartbeat request"), html);
+        assertTrue(html.contains("30.0 s."), html);
+    }
+
+    @Test
     void whatIsTooMuchIsLeftOutAndSaid() throws IOException {
         Files.createDirectories(folder.resolve("frames"));
         Files.writeString(folder.resolve("frames/7.js"), "what another conversation has left");

@@ -1,0 +1,142 @@
+package dev.wirecord.explorer.command;
+
+import static dev.wirecord.explorer.command.TestMessages.heartbeat;
+import static dev.wirecord.explorer.command.TestMessages.leaders;
+import static dev.wirecord.explorer.command.TestMessages.lookup;
+import static dev.wirecord.explorer.command.TestMessages.produce;
+import static dev.wirecord.explorer.command.TestMessages.produced;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.explorer.command.TestCapture.Connection;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Findings about brokers that a client cannot use, and the healthy traffic that resembles them. */
+class ConnectionFindingsTest {
+
+    private final TestCapture capture = new TestCapture();
+
+    private Connection start(String clientId, int broker) {
+        var request = new ApiVersionsRequestData()
+                .setClientSoftwareName("apache-kafka-java")
+                .setClientSoftwareVersion("3.9.0");
+        return capture.connect(clientId, broker).call(1, 2, 3, request, new ApiVersionsResponseData());
+    }
+
+    private static void repeatLookup(Connection connection, MetadataRequestData request, String... hosts) {
+        for (int millis = 100; millis < 6_000; millis += 1_000) {
+            connection.call(millis, millis + 1, 12, request, leaders(hosts));
+        }
+    }
+
+    @Test
+    void aRefusalIsMatchedWithAHostNameByItsPort() {
+        start("shop", 2)
+                .call(10, 11, 12, lookup(), leaders("kafka-1", "kafka-2"))
+                .call(20, 21, 9, produce(), produced(0, Errors.NONE));
+        capture.refuse(30, 3);
+        capture.findings()
+                .assertFirst(
+                        "BROKER_UNREACHABLE",
+                        "192.0.2.3:9092 refused 1 connection attempt from \"shop\"",
+                        "kafka-2:9092 (node 2)");
+    }
+
+    @Test
+    void aDeadBootstrapAddressRanksLast() {
+        capture.refuse(0, 9);
+        capture.findings().assertFirst("BROKER_UNREACHABLE", "bootstrap.servers");
+        start("shop", 2)
+                .call(10, 11, 12, lookup(), leaders("192.0.2.2"))
+                .call(20, 21, 9, produce(), produced(0, Errors.INVALID_RECORD));
+        assertEquals(List.of("ERROR", "CONNECTION_FAILED"), capture.findings().kinds());
+    }
+
+    @Test
+    void aSynNeedsTimeToCountAsUnanswered() {
+        Connection attempt = capture.attempt(0, new InetSocketAddress("192.0.2.3", 9092));
+        capture.findings().assertNone();
+        capture.connect("other", 2).call(5_000, 5_001, 9, produce(), produced(0, Errors.NONE));
+        capture.findings().assertFirst("BROKER_UNREACHABLE", "192.0.2.3:9092 did not reply");
+        attempt.send(1_000, false, TestCapture.SYN | TestCapture.ACK);
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void fallingBackFromIpv6IsHealthy() {
+        capture.refuse(0, 2);
+        capture.convertToIpv6();
+        capture.findings().assertFirst("BROKER_UNREACHABLE", "[2001:db8:0:0:0:0:0:2]:9092");
+        start("shop", 2)
+                .call(10, 11, 12, lookup(), leaders("kafka"))
+                .call(20, 21, 9, produce(), produced(0, Errors.NONE));
+        capture.findings().assertNone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka", "localhost", "192.0.2.77"})
+    void aProducerStopsAfterItsLookup(String host) {
+        Connection shop = start("shop", 2).call(10, 11, 12, lookup(), leaders(host));
+        capture.findings().assertFirst("BROKER_NOT_CONTACTED", host + ":9092 (node 1)", "leader of topic orders");
+        // DNS or NAT leads to the bootstrap address after all.
+        shop.call(20, 21, 9, produce(), produced(0, Errors.NONE));
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void oneOfSeveralHostNamesDoesNotResolve() {
+        Connection shop = start("shop", 2)
+                .call(10, 11, 12, lookup(), leaders("kafka-1", "kafka-2"))
+                .call(20, 21, 13, produce(), produced(0, Errors.NONE));
+        capture.findings().assertNone();
+        repeatLookup(shop, lookup(), "kafka-1", "kafka-2");
+        assertEquals(
+                1,
+                capture.findings()
+                        .assertFirst("BROKER_NOT_CONTACTED", "kafka-2:9092 (node 2)", "resolve")
+                        .kinds()
+                        .size());
+    }
+
+    @Test
+    void aCaptureAtOneBrokerLacksTheOthers() {
+        start("shop", 2).call(10, 11, 12, lookup(), leaders("192.0.2.2", "192.0.2.3"));
+        start("other", 2).call(9_000, 9_001, 9, produce(), produced(0, Errors.NONE));
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void aMonitorNeedsNoLeaders() {
+        repeatLookup(start("monitor", 2), lookup().setAllowAutoTopicCreation(false), "kafka-1", "kafka-2");
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void aListenerThatServesOthersWithoutSaslDoesNotRequireIt() {
+        start("shop", 2).request(10, 12, lookup()).send(11, false, TestCapture.FIN);
+        capture.findings().assertFirst("SASL_MISMATCH", "requires SASL");
+        start("other", 2).call(20, 21, 9, produce(), produced(0, Errors.NONE));
+        assertEquals(List.of("DISCONNECTED"), capture.findings().kinds());
+    }
+
+    @Test
+    void aRemovedVersionIsNoSaslMismatch() {
+        start("legacy", 2).request(10, 0, 2, TestMessages.produceV2()).send(11, false, TestCapture.RESET);
+        capture.findings().assertFirst("DISCONNECTED", "\"legacy\"", "Kafka 4 removed");
+    }
+
+    @Test
+    void aMalformedResponseIsAFinding() {
+        capture.connect("shop", 2).request(10, 0, heartbeat("billing", "m", 1)).response(11, "00");
+        capture.findings()
+                .assertFirst("MALFORMED_MESSAGE", "1 Heartbeat request")
+                .assertEvidence("Cannot decode");
+    }
+}

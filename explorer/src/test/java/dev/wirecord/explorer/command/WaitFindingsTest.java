@@ -1,0 +1,106 @@
+package dev.wirecord.explorer.command;
+
+import static dev.wirecord.explorer.command.TestCapture.rows;
+import static dev.wirecord.explorer.command.TestMessages.ORDERS;
+import static dev.wirecord.explorer.command.TestMessages.fetch;
+import static dev.wirecord.explorer.command.TestMessages.heartbeat;
+import static dev.wirecord.explorer.command.TestMessages.lookup;
+import static dev.wirecord.explorer.command.TestMessages.produce;
+import static dev.wirecord.explorer.command.TestMessages.produced;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.explorer.command.TestCapture.Connection;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** Findings about requests that wait, and the delays that are part of the protocol. */
+class WaitFindingsTest {
+
+    private final TestCapture capture = new TestCapture();
+    private final Connection shop = capture.connect("shop", 2);
+
+    @Test
+    void stuckRequestsAreCountedByBrokerAndApi() {
+        Connection stuck = capture.connect("shop", 3);
+        for (int millis = 100; millis <= 500; millis += 100) {
+            shop.call(millis, millis + 2, 9, produce(), produced(0, Errors.NONE));
+            stuck.request(millis, 9, produce());
+        }
+        stuck.request(600, 12, lookup()).send(30_100, true, TestCapture.FIN);
+        Findings findings =
+                capture.findings().assertFirst("NO_RESPONSE", "192.0.2.3:9092", "5 Produce and 1 Metadata", "30.0 s");
+        assertEquals(List.of("6 30000"), rows(findings.summary().get("findings"), "count", "maxWaitMs"));
+        assertEquals(6, findings.evidence().out().lines().count());
+    }
+
+    @Test
+    void theEvidenceOfSlowResponsesOmitsFastOnes() {
+        shop.call(10, 12, 9, produce(), produced(0, Errors.NONE))
+                .call(100, 4_100, 9, produce(), produced(0, Errors.NONE));
+        assertEquals(
+                1,
+                capture.findings()
+                        .assertFirst("SLOW_RESPONSE", "1 Produce request", "4.0 s")
+                        .evidence()
+                        .out()
+                        .lines()
+                        .count());
+    }
+
+    @Test
+    void aLongPollMayDelayTheNextRequest() {
+        shop.request(0, 4, fetch(-1).setMaxWaitMs(5_000))
+                .request(10, 0, heartbeat("billing", "m", 1))
+                .response(5_001, 1, "00000000 00000000")
+                .response(5_002, 2, "0000");
+        capture.findings().assertNone();
+        shop.call(6_000, 13_000, 4, fetch(-1).setMaxWaitMs(5_000), new FetchResponseData());
+        capture.findings().assertFirst("SLOW_RESPONSE", "1 Fetch request", "7.0 s");
+    }
+
+    @Test
+    void throttlingExplainsTheNextWait() {
+        shop.call(0, 1, 9, produce(), produced(0, Errors.NONE).setThrottleTimeMs(3_000))
+                .call(2, 3_010, 9, produce(), produced(0, Errors.NONE));
+        assertEquals(List.of("THROTTLED"), capture.findings().kinds());
+    }
+
+    @Test
+    void aLongRebalanceIsNotBlamedOnTheBroker() {
+        JoinGroupRequestData join = new JoinGroupRequestData().setGroupId("billing");
+        shop.call(0, 6_000, 5, join, new JoinGroupResponseData().setGenerationId(1));
+        capture.findings().assertNone();
+        shop.call(7_000, 52_000, 5, join, new JoinGroupResponseData().setGenerationId(2));
+        capture.findings().assertFirst("SLOW_RESPONSE", "group billing", "waits for all members");
+    }
+
+    @Test
+    void requestsInFlightAtTheEndAreHealthy() {
+        shop.request(300, 9, produce());
+        capture.connect("bill", 2).request(0, 13, fetch(0, ORDERS)).send(400, true, TestCapture.FIN);
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void shortRequestTimeoutsCountIfTheyRepeat() {
+        for (int millis = 0; millis < 3_000; millis += 1_000) {
+            capture.findings().assertNone();
+            capture.connect("hasty", 2).request(millis, 12, lookup()).send(millis + 300, true, TestCapture.FIN);
+        }
+        capture.findings().assertFirst("NO_RESPONSE", "3 Metadata requests", "300 ms", "request.timeout.ms");
+    }
+
+    @Test
+    void aResponseThatWasNotCapturedIsNeitherAFindingNorHealthy() {
+        shop.call(0, 1, 9, produce(), produced(0, Errors.NONE)).loseLastPacket();
+        shop.send(2, true, TestCapture.ACK);
+        capture.connect("other", 2).call(9_000, 9_001, 9, produce(), produced(0, Errors.NONE));
+        String text = capture.explain("--summary").out();
+        assertTrue(text.startsWith("Findings\n  Inconclusive. Not checked: 1 request with an unknown outcome"), text);
+    }
+}
