@@ -29,8 +29,15 @@ final class ClientConfig {
     private static final Pattern LIBRDKAFKA = Pattern.compile("(?m)^\\s*(sasl\\.(mechanisms|username|password)"
             + "|ssl\\.(ca|certificate|key)\\.(location|pem)|enable\\.ssl\\.certificate\\.verification)\\s*=");
 
-    private static final Pattern JAVA_ONLY = Pattern.compile("(?m)^\\s*(sasl\\.jaas\\.config|ssl\\.truststore\\.)");
-    private static final Pattern COMMENT = Pattern.compile("(?md)^#[^\\r\\n]*");
+    /** Matches common configs that only Java clients have. */
+    private static final Pattern JAVA_ONLY = Pattern.compile("(?m)^\\s*(sasl\\.jaas\\.config|config\\.providers"
+            + "|ssl\\.(truststore|keystore\\.(type|key|certificate)|protocol|enabled\\.protocols|provider)"
+            + "|ssl\\.(key|trust)manager|(key|value)\\.(de)?serializer)\\b");
+
+    private static final Pattern COMMENT = Pattern.compile("(?md)^[ \\t]*#[^\\r\\n]*");
+
+    /** Aliases in librdkafka, where the last one in the file applies. */
+    private static final Set<String> MECHANISM_NAMES = Set.of("sasl.mechanism", "sasl.mechanisms");
 
     private final String file;
     private final Map<String, String> values;
@@ -66,18 +73,42 @@ final class ClientConfig {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         boolean hasMark = text.startsWith("\u00ef\u00bb\u00bf") || text.indexOf('\0') >= 0;
         text = hasMark ? decode(file, bytes) : text;
-        boolean isLibrdkafka =
-                LIBRDKAFKA.matcher(text).find() && !JAVA_ONLY.matcher(text).find();
+        boolean isLibrdkafka = isLibrdkafkaFormat(file, text, warnings);
         // librdkafka skips comments in any encoding.
         byte[] uncommented =
                 hasMark ? bytes : COMMENT.matcher(text).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
-        Map<String, String> values = isLibrdkafka ? lines(file, decode(file, uncommented)) : properties(file, text);
+        Map<String, String> values = isLibrdkafka ? lines(decode(file, uncommented)) : properties(file, text);
         return new ClientConfig(file.toString(), values, isLibrdkafka, warnings);
     }
 
-    /** Returns whether the file has librdkafka's names, and none of those that only Java clients have. */
+    /** Returns whether the file was read in librdkafka's format. */
     boolean isLibrdkafka() {
         return isLibrdkafka;
+    }
+
+    private static boolean isLibrdkafkaFormat(Path file, String text, Consumer<String> warnings) throws IOException {
+        if (JAVA_ONLY.matcher(text).find() || (!LIBRDKAFKA.matcher(text).find() && isValidProperties(text))) {
+            return false;
+        }
+        List<String> lines = text.lines().map(String::strip).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (!line.isEmpty() && !line.startsWith("#") && line.indexOf('=') < 1) {
+                warnings.accept(file + ": reading the file as Java properties, because line " + (i + 1)
+                        + " does not have the form NAME=VALUE.");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isValidProperties(String text) throws IOException {
+        try {
+            new Properties().load(new StringReader(text));
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static String decode(Path file, byte[] bytes) {
@@ -103,21 +134,18 @@ final class ClientConfig {
         return values;
     }
 
-    private static Map<String, String> lines(Path file, String text) {
+    private static Map<String, String> lines(String text) {
         Map<String, String> values = new TreeMap<>();
-        List<String> lines = text.lines().map(String::strip).toList();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            if (line.isEmpty() || line.startsWith("#")) {
+        for (String line : text.lines().map(String::strip).toList()) {
+            int equals = line.indexOf('=');
+            if (equals < 1 || line.startsWith("#")) {
                 continue;
             }
-            int equals = line.indexOf('=');
-            if (equals < 1) {
-                throw new InputException(file + ": line " + (i + 1) + " must have the form NAME=VALUE.");
+            String name = line.substring(0, equals).strip();
+            if (MECHANISM_NAMES.contains(name)) {
+                values.keySet().removeAll(MECHANISM_NAMES);
             }
-            values.put(
-                    line.substring(0, equals).strip(),
-                    line.substring(equals + 1).strip());
+            values.put(name, line.substring(equals + 1).strip());
         }
         return values;
     }

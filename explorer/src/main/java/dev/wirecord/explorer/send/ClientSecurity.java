@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.send;
 
+import dev.wirecord.explorer.input.InputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** How to connect to a broker: a client config file, overridden by command-line options. Internal: may change. */
 public final class ClientSecurity {
 
+    private static final String DEFAULT_CLIENT_ID = "wirecord";
     private static final List<String> PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
 
     final @Nullable SSLContext tls;
@@ -36,7 +38,7 @@ public final class ClientSecurity {
         String unused = "security.protocol is " + protocol;
         this.warnings = warnings;
         hasFile = file != null;
-        clientId = config.get("client.id").orElse("wirecord");
+        clientId = clientId(config);
         if (tlsOptions != null || protocol.endsWith("SSL")) {
             TlsConfigs configs =
                     new TlsConfigs(config, Objects.requireNonNullElse(tlsOptions, new TlsFiles(null, null)));
@@ -67,7 +69,7 @@ public final class ClientSecurity {
      * @param tls enables TLS and overrides the file's stores, or null
      * @param credentials overrides the file's SASL configs, or null
      * @param warnings receives a line for security configs that have no effect, and for bootstrap servers that are skipped
-     * @throws dev.wirecord.explorer.input.InputException if a security config is invalid or unsupported
+     * @throws InputException if a security config is invalid or unsupported
      */
     public static ClientSecurity ofClient(
             @Nullable Path file, @Nullable TlsFiles tls, @Nullable Credentials credentials, Consumer<String> warnings)
@@ -89,6 +91,15 @@ public final class ClientSecurity {
     /** Starts a proxy like {@link ObservedCluster#start(String, int, TlsFiles)}. */
     public ObservedCluster startProxy(String brokers, int port) {
         return ObservedCluster.open(brokers, port, tls);
+    }
+
+    private static String clientId(ClientConfig config) {
+        try {
+            return config.get("client.id").orElse(DEFAULT_CLIENT_ID);
+        } catch (InputException e) {
+            config.warnIgnored(List.of("client.id"), "its config provider variable cannot be resolved");
+            return DEFAULT_CLIENT_ID;
+        }
     }
 
     private static String protocol(ClientConfig config) {

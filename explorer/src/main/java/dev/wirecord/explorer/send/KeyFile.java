@@ -35,15 +35,29 @@ public record KeyFile(Path path, @Nullable String password) {
     }
 
     /**
-     * Reads the store.
+     * Reads the store as a trust store, skipping PEM private keys.
      *
      * @throws InputException if it has no readable certificate
      */
-    KeyStore read() throws IOException {
+    KeyStore readTrustStore() throws IOException {
+        return read(true);
+    }
+
+    /** Reads the store as a key store, which may be empty. */
+    KeyStore readKeyStore() throws IOException {
+        return read(false);
+    }
+
+    private KeyStore read(boolean isTrustStore) throws IOException {
         FileArgument.requireNotDirectory(path);
         String text = Files.readString(path, StandardCharsets.ISO_8859_1);
         try {
-            KeyStore store = text.contains(PEM) ? PemText.keyStore(text, toString(), password) : keyStore();
+            KeyStore store = text.contains(PEM)
+                    ? PemText.keyStore(isTrustStore ? PemText.withoutKeys(text) : text, toString(), password)
+                    : keyStore();
+            if (!isTrustStore && store.size() == 0) {
+                return store;
+            }
             for (String name : Collections.list(store.aliases())) {
                 // Without the password, a PKCS12 store lists its key but not its certificate.
                 if (store.getCertificate(name) != null) {
@@ -66,7 +80,10 @@ public record KeyFile(Path path, @Nullable String password) {
      * @throws InputException if it has no certificate with a private key
      */
     KeyStore readWithKey() throws IOException, GeneralSecurityException {
-        KeyStore store = read();
+        KeyStore store = readKeyStore();
+        if (store.size() == 0) {
+            throw new InputException(path + " has no certificate with a private key.");
+        }
         if (!hasKey(store)) {
             throw new InputException(path + " has a certificate, but no private key. Put both into one file.");
         }
@@ -74,6 +91,14 @@ public record KeyFile(Path path, @Nullable String password) {
     }
 
     private KeyStore keyStore() throws IOException, GeneralSecurityException {
+        if (password == null) {
+            try {
+                // A PKCS12 file exported without a password is encrypted with the empty one.
+                return KeyStore.getInstance(path.toFile(), new char[0]);
+            } catch (IOException e) {
+                // The store has a password, but its certificates may be readable without it.
+            }
+        }
         try {
             return KeyStore.getInstance(path.toFile(), password == null ? null : password.toCharArray());
         } catch (IOException e) {

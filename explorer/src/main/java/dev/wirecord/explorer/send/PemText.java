@@ -14,10 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.EncryptedPrivateKeyInfo;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** Reads PEM certificates and keys (RFC 7468). */
@@ -26,7 +22,17 @@ final class PemText {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----((?:[^-]++|-(?!----))*+)-----END \\1-----");
 
+    /** The object identifiers of serverAuth and anyExtendedKeyUsage. */
+    private static final List<String> SERVER_AUTH_OIDS = List.of("2b06010505070301", "551d2500");
+
+    private static final int REJECTED_USES_TAG = 0xa0;
+
     private PemText() {}
+
+    /** Removes private keys from text that is read only for its certificates. */
+    static String withoutKeys(String text) {
+        return BLOCK.matcher(text).replaceAll(block -> block.group(1).endsWith("PRIVATE KEY") ? "" : "$0");
+    }
 
     /**
      * Creates a key store in which every certificate is trusted, with an entry for the key and its chain if there is a key.
@@ -39,7 +45,7 @@ final class PemText {
         List<X509Certificate> certificates = new ArrayList<>();
         MatchResult key = null;
         for (MatchResult block : BLOCK.matcher(text).results().toList()) {
-            if (block.group(1).equals("CERTIFICATE")) {
+            if (block.group(1).equals("CERTIFICATE") || isTrustedForServers(block, source)) {
                 certificates.add(certificate(block, source));
             } else if (block.group(1).endsWith("PRIVATE KEY")) {
                 key = block;
@@ -57,6 +63,30 @@ final class PemText {
                     .addTo(store, keyPassword);
         }
         return store;
+    }
+
+    /** Returns whether a block is an OpenSSL TRUSTED CERTIFICATE whose trust settings allow server authentication. */
+    private static boolean isTrustedForServers(MatchResult block, String source) {
+        if (!block.group(1).equals("TRUSTED CERTIFICATE")) {
+            return false;
+        }
+        try {
+            List<DerValue> parts = DerValue.sequenceOf(bytes(block, source)).elements();
+            List<DerValue> settings = parts.size() > 1 ? parts.get(1).elements() : List.of();
+            for (DerValue uses : settings) {
+                if ((uses.tag == DerValue.SEQUENCE && !hasServerAuth(uses))
+                        || (uses.tag == REJECTED_USES_TAG && hasServerAuth(uses))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            throw new InputException(source + " has a malformed certificate: " + e.getMessage());
+        }
+    }
+
+    private static boolean hasServerAuth(DerValue uses) throws IOException {
+        return uses.elements().stream().map(DerValue::hex).anyMatch(SERVER_AUTH_OIDS::contains);
     }
 
     private static X509Certificate certificate(MatchResult block, String source) {
@@ -91,16 +121,7 @@ final class PemText {
     private static byte[] decrypt(byte[] encrypted, String source, char[] password) {
         requirePassword(source, password);
         try {
-            EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
-            // JDK 17 reveals the scheme inside PBES2 only through the parameters' toString().
-            String algorithm =
-                    info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
-            Cipher cipher = Cipher.getInstance(algorithm);
-            cipher.init(
-                    Cipher.DECRYPT_MODE,
-                    SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password)),
-                    info.getAlgParameters());
-            return info.getKeySpec(cipher).getEncoded();
+            return EncryptedPkcs8Key.decrypt(encrypted, password);
         } catch (IOException | GeneralSecurityException e) {
             throw notDecrypted(source, e);
         }

@@ -59,9 +59,7 @@ final class SaslConfigs {
     }
 
     private static SaslMechanism mechanism(ClientConfig config) {
-        String name = config.get("sasl.mechanism").equals(config.get("sasl.mechanisms"))
-                ? "sasl.mechanism"
-                : config.oneOf("sasl.mechanism", "sasl.mechanisms").orElseThrow();
+        String name = config.firstOf("sasl.mechanism", "sasl.mechanisms").orElse("sasl.mechanism");
         Optional<String> value = config.get(name);
         return Stream.of(SaslMechanism.PLAIN, SaslMechanism.SCRAM_SHA_256, SaslMechanism.SCRAM_SHA_512)
                 .filter(mechanism -> mechanism.toString().equalsIgnoreCase(value.orElse("")))

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.send;
 
 import dev.wirecord.explorer.input.InputException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ final class TlsConfigs {
                 "ssl.trustmanager.algorithm",
                 TrustManagerFactory.getDefaultAlgorithm(),
                 TrustManagerFactory::getInstance);
-        factory.init(options.trusted() != null ? options.trusted().read() : trustStore());
+        factory.init(options.trusted() != null ? options.trusted().readTrustStore() : trustStore());
         // What remains was replaced by an option, or is the password or type of a store that is not used.
         config.takeUnread(name -> name.matches(TRUST_CONFIGS));
         String check = "ssl.endpoint.identification.algorithm";
@@ -112,15 +113,15 @@ final class TlsConfigs {
         if (value.matches("(?i)true|t|1")) {
             return false;
         }
-        if (!value.matches("(?i)false|f|0")) {
-            throw config.error(name + " must be true or false, but was " + ClientConfig.shown(value) + ".");
-        }
         // Java clients verify in spite of this config, so their files must not lose that protection.
         if (!config.isLibrdkafka() || options.trusted() != null) {
             config.warnIgnored(
                     List.of(name),
                     options.trusted() != null ? "--truststore is given" : "the file is for Java clients");
             return false;
+        }
+        if (!value.matches("(?i)false|f|0")) {
+            throw config.error(name + " must be true or false, but was " + ClientConfig.shown(value) + ".");
         }
         config.warn("the broker's certificate is not verified, because " + name + " is false.");
         return true;
@@ -140,9 +141,9 @@ final class TlsConfigs {
             return null;
         }
         if (name.equals("ssl.truststore.location")) {
-            return new KeyFile(file(name), config.get("ssl.truststore.password").orElse(null)).read();
+            return new KeyFile(file(name), config.get("ssl.truststore.password").orElse(null)).readTrustStore();
         }
-        KeyStore store = PemText.keyStore(pem(name), config.describe(name), null);
+        KeyStore store = PemText.keyStore(PemText.withoutKeys(pem(name)), config.describe(name), null);
         if (store.size() == 0) {
             throw config.error(name + " must have at least one PEM certificate, but has none.");
         }
@@ -172,6 +173,12 @@ final class TlsConfigs {
         config.oneOf("ssl.keystore.location", "ssl.keystore.key");
         String key = config.firstOf("ssl.keystore.location", "ssl.keystore.key", "ssl.key.pem", "ssl.key.location")
                 .orElse("");
+        if (key.equals("ssl.key.location")
+                && !config.isLibrdkafka()
+                && !new File(config.get(key).orElse("")).canRead()) {
+            config.warnIgnored(List.of(key), "its file is not readable, and Java clients do not use it");
+            key = "";
+        }
         if (key.startsWith("ssl.keystore.")) {
             choice("ssl.keystore.type", STORE_TYPES);
         }
@@ -193,7 +200,7 @@ final class TlsConfigs {
     private void initFromStore(KeyManagerFactory factory, Path path) throws IOException, GeneralSecurityException {
         Optional<String> storePassword = config.get("ssl.keystore.password");
         String password = config.get("ssl.key.password").or(() -> storePassword).orElse("");
-        KeyStore store = new KeyFile(path, KeyFile.isPem(path) ? password : storePassword.orElse(null)).read();
+        KeyStore store = new KeyFile(path, KeyFile.isPem(path) ? password : storePassword.orElse(null)).readKeyStore();
         hasKey = KeyFile.hasKey(store);
         if (!hasKey) {
             config.warnIgnored(List.of("ssl.keystore.location"), path + " has no private key");
@@ -216,7 +223,8 @@ final class TlsConfigs {
                 .orElseThrow(() -> config.error(key + " requires its certificate in"
                         + " ssl.keystore.certificate.chain, ssl.certificate.location or ssl.certificate.pem."));
         String password = config.get("ssl.key.password").orElse("");
-        KeyStore store = PemText.keyStore(pem(key) + pem(certificates), config.describe(key), password);
+        KeyStore store =
+                PemText.keyStore(pem(key) + PemText.withoutKeys(pem(certificates)), config.describe(key), password);
         if (!KeyFile.hasKey(store)) {
             throw config.error(key + " must have a PEM private key, but has none.");
         }
@@ -277,11 +285,20 @@ final class TlsConfigs {
                 .flatMap(Arrays::stream)
                 .filter(value -> !Arrays.asList(supported).contains(value))
                 .toList();
-        if (!unknown.isEmpty()) {
+        String[] known = values.stream()
+                .flatMap(Arrays::stream)
+                .filter(value -> !unknown.contains(value))
+                .toArray(String[]::new);
+        // Dropping a name only narrows the list, whereas dropping an OpenSSL exclusion could widen it.
+        if (known.length > 0 && unknown.stream().allMatch(value -> value.matches("(TLS|SSL)[\\w.]+"))) {
+            config.warnIgnored(unknown, "this JDK does not support that in " + name);
+            return Optional.of(known);
+        }
+        if (values.isPresent()) {
             throw config.error(name + " must list names that this JDK supports, but has "
                     + ClientConfig.shown(String.join(", ", unknown)) + ".");
         }
-        return values;
+        return Optional.empty();
     }
 
     private interface Algorithms<T> {

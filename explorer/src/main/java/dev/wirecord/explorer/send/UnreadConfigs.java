@@ -40,6 +40,9 @@ final class UnreadConfigs {
             "ssl.enabled.protocols",
             "ssl.cipher.suites");
 
+    private static final List<String> TRUST_STORES =
+            List.of("ssl.truststore.location", "ssl.truststore.certificates", "ssl.ca.location", "ssl.ca.pem");
+
     /** Tells a misspelling from another name that is only a part of a restriction, such as {@code ssl.enabled}. */
     private static final int MAX_MISSING_LETTERS = 2;
 
@@ -60,18 +63,32 @@ final class UnreadConfigs {
         }
         config.ignore(OTHER_MECHANISMS.asMatchPredicate(), "only Kerberos and OAuth use such configs");
         config.ignore(BROKER_ONLY.asMatchPredicate(), "only brokers use such configs");
-        List<String> others = config.takeUnread(
-                name -> TlsConfigs.isTls(name) || SaslConfigs.isSasl(name) || name.startsWith("security."));
-        List<String> unset =
-                RESTRICTIONS.stream().filter(name -> !config.has(name)).toList();
+        if (!config.has("security.protocol")) {
+            config.ignore(
+                    name -> name.endsWith(".security.protocol"), "only security.protocol without a prefix applies");
+        }
+        boolean hasTrustStore = TRUST_STORES.stream().anyMatch(config::has);
+        List<String> unset = RESTRICTIONS.stream()
+                .filter(name -> !config.has(name) && !(hasTrustStore && TRUST_STORES.contains(name)))
+                .toList();
+        List<String> others = config.takeUnread(name -> TlsConfigs.isTls(name)
+                || SaslConfigs.isSasl(name)
+                || name.startsWith("security.")
+                || similarNames(name, unset).contains("security.protocol"));
         for (String name : others) {
-            List<String> intended = NearestNames.of(name, unset).stream()
-                    .filter(near -> Math.abs(near.length() - name.length()) <= MAX_MISSING_LETTERS)
-                    .toList();
+            List<String> intended = similarNames(name, unset);
             if (!intended.isEmpty()) {
                 throw config.error(name + " is not supported. Did you mean " + intended.get(0) + "?");
             }
         }
         config.warnIgnored(others, "no such config applies to this connection");
+    }
+
+    private static List<String> similarNames(String name, List<String> restrictions) {
+        return NearestNames.of(name, restrictions).stream()
+                .filter(near -> Math.abs(near.length() - name.length()) <= MAX_MISSING_LETTERS)
+                // By edit distance alone, ssl.cert.location would be a misspelled revocation list.
+                .filter(near -> !near.equals("ssl.crl.location") || name.matches("(?i).*(crl|clr).*"))
+                .toList();
     }
 }

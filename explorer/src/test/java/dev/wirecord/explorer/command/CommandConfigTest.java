@@ -18,6 +18,7 @@ import java.security.AlgorithmParameters;
 import java.security.Key;
 import java.security.KeyStore;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
@@ -225,7 +226,6 @@ class CommandConfigTest {
                 "sasl.mechanism=PLAIN\\~ssl.key.password=s3cret | but was PLAINssl.key.password=...",
                 "sasl.mechanism=AWS_MSK_IAM | but was AWS_MSK_IAM.",
                 "sasl.mechanism=OAUTHBEARER | add --sasl OAUTHBEARER --password-file FILE.",
-                "sasl.mechanisms=SCRAM-SHA-256 | only one of sasl.mechanism and sasl.mechanisms may be set.",
                 "sasl.login.callback.handler.class=x | sasl.login.callback.handler.class is not supported.",
                 "sasl.jaas.config= | the mechanism PLAIN requires sasl.jaas.config, or sasl.username and sasl.password.",
                 "sasl.jaas.config=com.example.MyLoginModule required; | but names com.example.MyLoginModule.",
@@ -239,15 +239,15 @@ class CommandConfigTest {
                 "config.providers=env~ssl.keystore.location=@p12~ssl.key.password=${env:s3cret} | ssl.key.password refers to a config provider",
                 "ssl.engine.factory.class=x~ssl.crl.location=y | ssl.crl.location, ssl.engine.factory.class are not supported.",
                 "ssl.trustore.location=x | ssl.trustore.location is not supported. Did you mean ssl.truststore.location?",
-                "enable.ssl.certificate.verification=no | must be true or false, but was no.",
+                "ssl.crl.locaton=x | Did you mean ssl.crl.location?",
                 "ssl.curves.list=P-384~ssl.sigalgs.list=x | ssl.curves.list, ssl.sigalgs.list are not supported.",
                 "ssl.providers=fips | ssl.providers is not supported.",
                 "ssl.provider=BCJSSE | ssl.provider must be installed in this JDK, but was BCJSSE.",
                 "ssl.secure.random.implementation=x | must be supported by this JDK, but was x.",
                 "config.providers=e~config.providers.e.class=" + PROVIDERS
-                        + "EnvVarConfigProvider~client.id=${e:s3cret} | it has no value for the variable.",
+                        + "EnvVarConfigProvider~ssl.protocol=${e:s3cret} | it has no value for the variable.",
                 "config.providers=f~config.providers.f.class=" + PROVIDERS
-                        + "FileConfigProvider~config.providers.f.param.allowed.paths=/none~client.id=${f:@ca:s3cret}"
+                        + "FileConfigProvider~config.providers.f.param.allowed.paths=/none~ssl.protocol=${f:@ca:s3cret}"
                         + " | outside config.providers.f.param.allowed.paths.",
                 "ssl.endpoint.identification.algorithm=ldaps | must be https or none, but was ldaps.",
                 "ssl.truststore.type=PKCS11~ssl.truststore.location=@ca | must be JKS or PKCS12 or PEM or JCEKS, but was PKCS11.",
@@ -255,7 +255,7 @@ class CommandConfigTest {
                 "ssl.truststore.location=C:\\users | Write a backslash as \\\\.",
                 "ssl.truststore.certificates=x | ssl.truststore.certificates must have at least one PEM certificate",
                 "ssl.protocol=QUIC | ssl.protocol must be supported by this JDK, but was QUIC.",
-                "ssl.cipher.suites=HIGH:!kRSA | ssl.cipher.suites must list names that this JDK supports, but has HIGH:!kRSA.",
+                "ssl.cipher.suites=HIGH:!SSLv3 | ssl.cipher.suites must list names that this JDK supports, but has HIGH:!SSLv3.",
                 "ssl.keystore.key=@inlineKey | ssl.keystore.key requires its certificate in",
                 "ssl.keystore.location=@inlineKey | must be a readable file, but was PEM text.",
                 "ssl.keystore.certificate.chain=@inlineCertificate | ssl.keystore.certificate.chain requires its key in",
@@ -299,6 +299,13 @@ class CommandConfigTest {
                 "sasl.oauthbearer.client.credentials.client.secret=s3cret~sasl.login.read.timeout.ms=1 | only Kerberos",
                 "ssl.client.auth=required~sasl.enabled.mechanisms=PLAIN~security.inter.broker.protocol=SSL | only brokers",
                 "sasl.username=bob~sasl.password=s3cret | ignoring sasl.password, because sasl.jaas.config is set.",
+                "sasl.mechanisms=GSSAPI | ignoring sasl.mechanisms, because sasl.mechanism is set.",
+                "enable.ssl.certificate.verification=no | the file is for Java clients",
+                "ssl.key.location=/none~ssl.certificate.location=/none | ignoring ssl.key.location",
+                "ssl.cert.location=x~ssl.truststore.credentials=x | no such config applies",
+                "ssl.cipher.suites=TLS_AES_128_GCM_SHA256,SSL_RSA_WITH_RC4_128_SHA | ignoring SSL_RSA_WITH_RC4_128_SHA",
+                "config.providers=e~config.providers.e.class=" + PROVIDERS
+                        + "EnvVarConfigProvider~client.id=${e:s3cret} | ignoring client.id",
                 "ssl.ca.location=/none | ignoring ssl.ca.location, because ssl.truststore.location is set.",
                 "ssl.keystore.type=PKCS11~ssl.enabled=true | ignoring ssl.enabled, because no such config applies",
                 "ssl.keystore.location=@certificates~ssl.keystore.password=changeit | has no private key.",
@@ -356,7 +363,10 @@ class CommandConfigTest {
                 "ssl.ca.certificate.stores=Root\nssl.engine.id=dynamic\nssl.providers=default,legacy",
                 "enable.ssl.certificate.verification=1\nssl.cipher.suites=DEFAULT\nssl.certificate.location=@ca",
                 "ssl.keystore.location=@p12\nssl.keystore.password=changeit\nssl.key.password=other",
-                "# f\u00fcr Tests"
+                "sasl.mechanism=GSSAPI\nsasl.mechanisms=PLAIN",
+                "sasl.mechanisms=GSSAPI\nsasl.mechanism=PLAIN",
+                "ssl.ca.location=@encrypted\nssl.key.location=@both\nssl.certificate.location=@encrypted",
+                "# f\u00fcr Tests\n  # f\u00fcr Tests"
             })
     void librdkafkaConfigsWithoutEffectAreAccepted(String configs) throws IOException {
         send(saslTls, file(KCAT + "ssl.ca.location=@ca\n" + configs, ISO_8859_1))
@@ -399,11 +409,79 @@ class CommandConfigTest {
         assertTrue(warnings(send(saslTls, file(KCAT + off, UTF_8)).expect(0)).contains("certificate is not verified"));
         send(saslTls, file(KCAT + off, UTF_8), "--truststore", otherCa).expect(1);
         assertBothFail(saslTls, SASL_SSL + off + "ssl.truststore.location=@other", "the file is for Java clients");
+        assertBothFail(saslTls, off + "security.protocol=SSL\nssl.protocol=TLSv1.3", "the file is for Java clients");
+        String err = send(saslTls, file(KCAT + off.replace("false", "no"), UTF_8))
+                .expect(1)
+                .err();
+        assertTrue(err.contains("must be true or false, but was no."), err);
     }
 
     @Test
-    void aMisspelledProtocolDoesNotFallBackToPlaintext() throws IOException {
-        String err = send(sasl, file("security.protocoll=SSL", UTF_8)).expect(1).err();
+    void privateKeysInAPemTrustStoreAreSkipped() throws Exception {
+        assertBothConnect(saslTls, SASL_SSL + "ssl.truststore.location=@encrypted");
+    }
+
+    @Test
+    void aKeyStoreMayBeEmptyOrHaveAnEmptyPassword() throws Exception {
+        Path location = folder.resolve("empty-password.p12");
+        String configs = "ssl.keystore.password=\nssl.keystore.location=" + path(location);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try (OutputStream out = Files.newOutputStream(location)) {
+            store.store(out, new char[0]);
+        }
+        assertTrue(warnings(send(saslTls, file(SASL_SSL + configs, UTF_8)).expect(0))
+                .contains("has no private key"));
+
+        KeyStore source = KeyStore.getInstance(key.store().toFile(), STORE_PASSWORD);
+        store.setKeyEntry("key", privateKey(key), new char[0], source.getCertificateChain("broker"));
+        try (OutputStream out = Files.newOutputStream(location)) {
+            store.store(out, new char[0]);
+        }
+        assertBothConnect(mutualTls, "security.protocol=SSL\n" + TRUST + configs);
+    }
+
+    /** The settings are: none, trust serverAuth, trust emailProtection, reject serverAuth, and truncated. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', 0",
+        "300c300a06082b06010505070301, 0",
+        "300c300a06082b06010505070304, 1",
+        "300ca00a06082b06010505070301, 1",
+        "300c30, 1"
+    })
+    void openSslTrustSettingsApply(String settings, int exitCode) throws Exception {
+        KeyStore source = KeyStore.getInstance(key.store().toFile(), STORE_PASSWORD);
+        String certificate =
+                HexFormat.of().formatHex(source.getCertificate("broker").getEncoded());
+        Path ca = file(TestKey.pem("TRUSTED CERTIFICATE", HexFormat.of().parseHex(certificate + settings)), UTF_8);
+
+        send(saslTls, file(KCAT + "ssl.ca.location=" + ca, UTF_8)).expect(exitCode);
+    }
+
+    @Test
+    void syntaxThatOnlyOneFormatAllowsSelectsThatFormat() throws IOException {
+        try (MockBroker plaintext = MockBroker.start()) {
+            send(plaintext, file("client.id=CORP\\user", UTF_8)).expect(0);
+            Run run = send(plaintext, file("sasl.username=alice\nclient.id: audit", UTF_8))
+                    .expect(0);
+            assertTrue(warnings(run).contains("as Java properties, because line 2"));
+        }
+    }
+
+    @Test
+    void aPrefixedProtocolIsAWarning() throws IOException {
+        try (MockBroker plaintext = MockBroker.start()) {
+            Run run = send(plaintext, file("producer.security.protocol=SSL", UTF_8))
+                    .expect(0);
+            assertTrue(warnings(run).contains("ignoring producer.security.protocol"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"security.protocoll", "secuirty.protocol", "SECURITY_PROTOCOL"})
+    void aMisspelledProtocolDoesNotFallBackToPlaintext(String name) throws IOException {
+        String err = send(sasl, file(name + "=SSL", UTF_8)).expect(1).err();
 
         assertTrue(err.contains("Did you mean security.protocol?"), err);
     }
