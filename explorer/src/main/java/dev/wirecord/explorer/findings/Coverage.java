@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.findings;
 
+import dev.wirecord.explorer.inspect.BrokerName;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
@@ -8,6 +9,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,7 @@ final class Coverage {
     private long undecoded;
     private long unknownOutcomes;
     private long tlsConnections;
-    private long undecodedEvents;
+    private final Set<String> unseenBrokers = new TreeSet<>();
     private boolean isOverLimit;
     private Instant end = Instant.MIN;
 
@@ -40,11 +43,17 @@ final class Coverage {
     }
 
     void add(ConnectionEvent event) {
-        switch (event.kind()) {
-            case "TLS" -> tlsConnections++;
-            case "GAP", "AMBIGUOUS_START", "RESPONSES_ONLY", "MALFORMED_FRAME" -> undecodedEvents++;
-            default -> {}
+        if (event.kind().equals("TLS")) {
+            tlsConnections++;
         }
+    }
+
+    void addUnseenBroker(BrokerName broker) {
+        unseenBrokers.add(broker.text());
+    }
+
+    boolean hasRequests() {
+        return requests > hidden;
     }
 
     void addUnknownOutcomes(long count) {
@@ -65,18 +74,21 @@ final class Coverage {
         return map.computeIfAbsent(key, any -> factory.get());
     }
 
-    List<String> report() {
+    List<String> report(boolean hasWarnings) {
         List<String> phrases = new ArrayList<>();
+        if (!unseenBrokers.isEmpty()) {
+            phrases.add("whether clients can reach " + Phrases.list(List.copyOf(unseenBrokers)));
+        }
         addCount(phrases, tlsConnections, "TLS connection", "");
         addCount(phrases, hidden, "request", " that the filters hide");
         addCount(phrases, unknownOutcomes, "request", " with an unknown outcome");
         addCount(phrases, undecoded, "exchange", " that could not be fully decoded");
-        addCount(phrases, undecodedEvents, "missing or undecodable part", " of connections");
+
         if (isOverLimit) {
             phrases.add("clients, brokers or topics beyond the summary's limits (use a filter)");
         }
-        if (requests == 0 && phrases.isEmpty()) {
-            phrases.add("requests, because the input has none");
+        if (hasWarnings) {
+            phrases.add("the data that the warnings list");
         }
         return phrases;
     }

@@ -50,8 +50,13 @@ public final class Diagnoser {
         return errors.rows();
     }
 
-    /** Returns the diagnosis, including findings from elsewhere. No traffic may be added afterwards. */
-    public Diagnosis finish(List<Finding> others) {
+    /**
+     * Returns the diagnosis. No traffic may be added afterwards.
+     *
+     * @param others findings from elsewhere
+     * @param hasWarnings whether parts of the input are missing or were skipped
+     */
+    public Diagnosis finish(List<Finding> others, boolean hasWarnings) {
         List<Finding> findings = new ArrayList<>(others);
         failedConnections.report(routes, findings);
         security.report(findings);
@@ -59,10 +64,12 @@ public final class Diagnoser {
         waits.report(findings);
         errors.report(findings);
         pollTimeouts.report(findings);
-        findings.addAll(new UncontactedBrokers(routes, coverage.end()).report(findings));
+        findings.addAll(new UncontactedBrokers(routes, coverage).report(findings));
         findings.sort(Comparator.comparing(Finding::kind)
+                .thenComparing(Waits::mayBeSymptom)
+                .thenComparing(finding -> -finding.tally().maxWait().toSeconds())
                 .thenComparing(finding -> -finding.tally().count())
                 .thenComparing(finding -> finding.tally().start()));
-        return new Diagnosis(findings, coverage.report(), command);
+        return new Diagnosis(findings, coverage.report(hasWarnings), coverage.hasRequests(), command);
     }
 }

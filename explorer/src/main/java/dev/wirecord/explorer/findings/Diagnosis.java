@@ -7,9 +7,10 @@ import java.util.List;
  *
  * @param findings the findings, worst first
  * @param unchecked lower-case phrases for the traffic that may hide further incidents
+ * @param hasRequests whether any request was checked
  * @param command formats the evidence of a finding
  */
-public record Diagnosis(List<Finding> findings, List<String> unchecked, EvidenceCommand command) {
+public record Diagnosis(List<Finding> findings, List<String> unchecked, boolean hasRequests, EvidenceCommand command) {
 
     private static final int MAX_WORST = 5;
 
@@ -20,9 +21,13 @@ public record Diagnosis(List<Finding> findings, List<String> unchecked, Evidence
 
     /** Returns the sentences that follow or replace the findings; an empty string if there is nothing to add. */
     public String note() {
-        if (unchecked.isEmpty()) {
-            return findings.isEmpty() ? "None." : "";
+        String rest = unchecked.isEmpty() ? "" : "Not checked: " + String.join("; ", unchecked) + ".";
+        if (!findings.isEmpty()) {
+            return rest;
         }
-        return (findings.isEmpty() ? "Inconclusive. " : "") + "Not checked: " + String.join("; ", unchecked) + ".";
+        if (!hasRequests) {
+            return ("Inconclusive: there are no requests to check. " + rest).strip();
+        }
+        return rest.isEmpty() ? "None." : "None in the traffic that could be checked. " + rest;
     }
 }

@@ -35,6 +35,9 @@ final class Routes {
         /** Whether it is a producer or consumer. Admin clients and monitoring tools look up leaders without needing them. */
         boolean needsLeaders;
 
+        /** Whether it has requested more than the list of brokers. */
+        boolean isPastBootstrap;
+
         boolean isJava;
         boolean isStartCaptured;
         Instant lastOtherCause = Instant.MIN;
@@ -124,6 +127,11 @@ final class Routes {
             }
         }
         activity.isJava |= details.software().name().equals("apache-kafka-java");
+        activity.isPastBootstrap |= switch (details.apiKey()) {
+            case ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE -> false;
+            case ApiKeys.METADATA -> !(exchange.request().get("Topics") instanceof List<?> topics && topics.isEmpty());
+            default -> true;
+        };
         activity.isStartCaptured |= details.apiKey() == ApiKeys.API_VERSIONS;
         activity.needsLeaders |= switch (details.apiKey()) {
             case ApiKeys.PRODUCE,

@@ -11,6 +11,7 @@ import dev.wirecord.explorer.inspect.LruMap;
 import dev.wirecord.explorer.inspect.NameText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class SecurityFailures {
 
     private static final int MAX_CONNECTIONS = 20_000;
+    private static final String NO_TLS =
+            "The listener probably does not use TLS: check the client's port and security.protocol.";
 
     /** {@code action} completes a sentence between the client and the broker. */
     private record Failure(Finding.Kind kind, String broker, String action, String advice) {}
@@ -41,10 +44,7 @@ final class SecurityFailures {
                         "Set the client's security.protocol to SSL or SASL_SSL.");
             case "TLS_HANDSHAKE_CLOSED" ->
                 new Failure(
-                        Finding.Kind.TLS_MISMATCH,
-                        event.broker(),
-                        "got no response to the TLS handshake from",
-                        "The listener probably does not use TLS: check the client's port and security.protocol.");
+                        Finding.Kind.TLS_MISMATCH, event.broker(), "got no response to the TLS handshake from", NO_TLS);
             case "TLS_ALERT" ->
                 new Failure(
                         Finding.Kind.TLS_ALERT,
@@ -116,6 +116,14 @@ final class SecurityFailures {
     }
 
     void report(List<Finding> findings) {
+        // OpenSSL also sends an alert when a plaintext listener closes the connection.
+        Set<String> mismatched = failures.byKey().keySet().stream()
+                .filter(failure -> failure.advice().equals(NO_TLS))
+                .map(Failure::broker)
+                .collect(Collectors.toSet());
+        failures.byKey()
+                .keySet()
+                .removeIf(failure -> failure.kind() == Finding.Kind.TLS_ALERT && mismatched.contains(failure.broker()));
         failures.byKey()
                 .forEach((failure, tally) -> findings.add(new Finding(
                         failure.kind(),

@@ -9,7 +9,9 @@ import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** Finds requests that get no response, a late one or a throttled one. Delays that the protocol asks for do not count. */
 final class Waits {
@@ -69,8 +71,14 @@ final class Waits {
             (details.latency().isPresent() ? slow : stuck).add(key, exchange, wait);
             return true;
         }
+        if (excess.isNegative()) {
+            return false;
+        }
         if (isAbandoned(details, excess)) {
             abandoned.add(key, exchange, wait);
+        } else if (details.outcome() == ExchangeOutcome.END_OF_CAPTURE && exchange.isSelected()) {
+            // A capture ends with its last packet, however long the client then waited.
+            coverage.addUnknownOutcomes(1);
         }
         return false;
     }
@@ -109,7 +117,7 @@ final class Waits {
             case CLOSED_BY_CLIENT, RESET_BY_CLIENT ->
                 details.apiKey() == ApiKeys.PRODUCE || excess.compareTo(ABANDONED) >= 0;
             // Clients close the connection without waiting for the response to a leave.
-            case NO_RESPONSE -> !excess.isNegative() && details.apiKey() != ApiKeys.LEAVE_GROUP;
+            case NO_RESPONSE -> details.apiKey() != ApiKeys.LEAVE_GROUP;
             default -> false;
         };
     }
@@ -126,7 +134,7 @@ final class Waits {
                 coverage.addUnknownOutcomes(tally.count());
             }
         });
-        abandoned.byKey().clear();
+
         stuck.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.NO_RESPONSE,
@@ -150,6 +158,12 @@ final class Waits {
                         "The client exceeds a quota; see ThrottleTimeMs in the responses.",
                         tally,
                         Evidence.of(tally).trees())));
+    }
+
+    /** Returns whether a finding may be a symptom of another broker's: writes wait for followers, but fetches and handshakes do not. */
+    static boolean mayBeSymptom(Finding finding) {
+        return (finding.kind() == Finding.Kind.NO_RESPONSE || finding.kind() == Finding.Kind.SLOW_RESPONSE)
+                && Collections.disjoint(finding.tally().apis(), Set.of("Fetch", "ShareFetch", "ApiVersions"));
     }
 
     private static String longest(Tally tally) {

@@ -102,7 +102,7 @@ public final class Summarizer {
         addLimit(all, Groups.MAX_GROUPS, "groups", groups.omitted());
         List<Summary.Group> histories = groups.report();
         return new Summary(
-                diagnoser.finish(groupFindings.report(histories)),
+                diagnoser.finish(groupFindings.report(histories), !all.isEmpty()),
                 new Summary.Totals(start, end, requests, withErrors, withoutResponse),
                 new TreeMap<>(errors),
                 diagnoser.errorRows(),

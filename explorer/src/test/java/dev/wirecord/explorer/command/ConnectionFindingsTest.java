@@ -6,12 +6,16 @@ import static dev.wirecord.explorer.command.TestMessages.lookup;
 import static dev.wirecord.explorer.command.TestMessages.produce;
 import static dev.wirecord.explorer.command.TestMessages.produced;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.command.TestCapture.Connection;
 import java.net.InetSocketAddress;
+import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -109,7 +113,53 @@ class ConnectionFindingsTest {
     void aCaptureAtOneBrokerLacksTheOthers() {
         start("shop", 2).call(10, 11, 12, lookup(), leaders("192.0.2.2", "192.0.2.3"));
         start("other", 2).call(9_000, 9_001, 9, produce(), produced(0, Errors.NONE));
+        assertEquals(
+                "whether clients can reach 192.0.2.3:9092 (node 2)",
+                capture.findings().summary().at("/unchecked/0").asText());
         capture.findings().assertNone();
+    }
+
+    @Test
+    void anotherClientLibraryMustRetryToCountAsStuck() {
+        Connection kcat = capture.connect("kcat", 2)
+                .call(1, 2, 0, new ApiVersionsRequestData(), new ApiVersionsResponseData())
+                .call(10, 11, 4, lookup(), leaders("localhost"));
+        capture.findings().assertNone();
+        repeatLookup(kcat, lookup(), "localhost");
+        repeatLookup(capture.connect("consumer", 2), lookup().setAllowAutoTopicCreation(false), "localhost");
+        capture.findings().assertFirst("BROKER_NOT_CONTACTED", "\"kcat\"", "\"consumer\"");
+    }
+
+    @Test
+    void aConsumerWithoutItsCoordinatorNeedsNoLeadersYet() {
+        Connection bill = start("bill", 2)
+                .call(
+                        10,
+                        11,
+                        3,
+                        new FindCoordinatorRequestData().setKey("billing"),
+                        new FindCoordinatorResponseData()
+                                .setNodeId(2)
+                                .setHost("kafka-2")
+                                .setPort(9092));
+        repeatLookup(bill, lookup(), "kafka-1", "kafka-2");
+        assertEquals(
+                1,
+                capture.findings()
+                        .assertFirst("BROKER_NOT_CONTACTED", "kafka-2:9092", "coordinator of group billing")
+                        .kinds()
+                        .size());
+    }
+
+    @Test
+    void encryptedTrafficIsInconclusive() {
+        byte[] handshake = HexFormat.of().parseHex("160303002001" + "00".repeat(31));
+        capture.connect("", 2).send(1, true, TestCapture.DATA, handshake).send(2, false, TestCapture.DATA, handshake);
+        String text = Run.withInput(capture.bytes(), "explain", "--summary").out();
+        assertTrue(
+                text.startsWith(
+                        "Findings\n  Inconclusive: there are no requests to check. Not checked: 1 TLS connection"),
+                text);
     }
 
     @Test

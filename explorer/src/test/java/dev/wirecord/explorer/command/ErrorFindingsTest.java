@@ -88,7 +88,10 @@ class ErrorFindingsTest {
         send(shop, 10, 0, Errors.NONE);
         send(capture.connect("uploader", 2), 10, 0, Errors.MESSAGE_TOO_LARGE);
         String text = capture.explain("--summary", "--client", "shop").out();
-        assertTrue(text.startsWith("Findings\n  Inconclusive. Not checked: 1 request that the filters hide."), text);
+        assertTrue(
+                text.startsWith(
+                        "Findings\n  None in the traffic that could be checked. Not checked: 1 request that the filters hide."),
+                text);
     }
 
     @Test

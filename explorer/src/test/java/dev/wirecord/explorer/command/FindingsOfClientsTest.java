@@ -215,6 +215,15 @@ class FindingsOfClientsTest {
     }
 
     @Test
+    void anAdminClientNeverGetsPastItsBootstrapAddress() {
+        TAP.restart(1);
+        Admin admin = Admin.create(configs(Listener.ABSENT));
+        cleanups.add(() -> admin.close(Duration.ZERO));
+        admin.listTopics();
+        awaitFinding("BROKER_NOT_CONTACTED", "\"shop\"", ADVERTISED.get(Listener.ABSENT));
+    }
+
+    @Test
     void aBrokerStopsResponding() throws Exception {
         TAP.restart(1);
         var producer = producer(Listener.OPEN, "request.timeout.ms=1500");

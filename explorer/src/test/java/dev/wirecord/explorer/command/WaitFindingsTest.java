@@ -71,6 +71,21 @@ class WaitFindingsTest {
     }
 
     @Test
+    void aThrottledProducerThatGivesUpDoesNotBlameTheBroker() {
+        shop.call(0, 1, 9, produce(), produced(0, Errors.NONE).setThrottleTimeMs(7_000))
+                .request(2, 9, produce())
+                .send(6_000, true, TestCapture.FIN);
+        assertEquals(List.of("THROTTLED"), capture.findings().kinds());
+    }
+
+    @Test
+    void aFrozenFollowerRanksAboveTheLeaderThatWaitsForIt() {
+        shop.call(0, 5_000, 9, produce(), produced(0, Errors.NONE));
+        capture.connect("bill", 3).call(100, 4_900, 4, fetch(-1), new FetchResponseData());
+        capture.findings().assertFirst("SLOW_RESPONSE", "192.0.2.3:9092");
+    }
+
+    @Test
     void aLongRebalanceIsNotBlamedOnTheBroker() {
         JoinGroupRequestData join = new JoinGroupRequestData().setGroupId("billing");
         shop.call(0, 6_000, 5, join, new JoinGroupResponseData().setGenerationId(1));
@@ -80,9 +95,12 @@ class WaitFindingsTest {
     }
 
     @Test
-    void requestsInFlightAtTheEndAreHealthy() {
+    void requestsInFlightAtTheEndAreNoFinding() {
         shop.request(300, 9, produce());
         capture.connect("bill", 2).request(0, 13, fetch(0, ORDERS)).send(400, true, TestCapture.FIN);
+        assertEquals(
+                "1 request with an unknown outcome",
+                capture.findings().summary().at("/unchecked/0").asText());
         capture.findings().assertNone();
     }
 
@@ -101,6 +119,9 @@ class WaitFindingsTest {
         shop.send(2, true, TestCapture.ACK);
         capture.connect("other", 2).call(9_000, 9_001, 9, produce(), produced(0, Errors.NONE));
         String text = capture.explain("--summary").out();
-        assertTrue(text.startsWith("Findings\n  Inconclusive. Not checked: 1 request with an unknown outcome"), text);
+        assertTrue(
+                text.startsWith(
+                        "Findings\n  None in the traffic that could be checked. Not checked: 1 request with an unknown outcome"),
+                text);
     }
 }
