@@ -88,7 +88,7 @@ final class Coverage {
             phrases.add("clients, brokers or topics beyond the summary's limits (use a filter)");
         }
         if (hasWarnings) {
-            phrases.add("the data that the warnings list");
+            phrases.add("missing or skipped data (see the warnings)");
         }
         return phrases;
     }

@@ -15,6 +15,13 @@ enum ErrorPolicy {
     FAILURE;
 
     static ErrorPolicy of(KafkaError error, int apiKey) {
+        // Clients fall back to a lower ApiVersions version, and to DescribeGroups for a classic group.
+        boolean isFallback = (error == KafkaError.UNSUPPORTED_VERSION || error == KafkaError.GROUP_ID_NOT_FOUND)
+                && (apiKey == ApiKeys.API_VERSIONS || apiKey == ApiKeys.CONSUMER_GROUP_DESCRIBE);
+        return isFallback ? ROUTINE : of(error);
+    }
+
+    static ErrorPolicy of(KafkaError error) {
         return switch (error) {
             case MEMBER_ID_REQUIRED,
                     REBALANCE_IN_PROGRESS,
@@ -24,9 +31,6 @@ enum ErrorPolicy {
                     NEW_LEADER_ELECTED,
                     OFFSET_MOVED_TO_TIERED_STORAGE,
                     UNKNOWN_SUBSCRIPTION_ID -> ROUTINE;
-            // Clients fall back to a lower ApiVersions version, and to DescribeGroups for a classic group.
-            case UNSUPPORTED_VERSION, GROUP_ID_NOT_FOUND ->
-                apiKey == ApiKeys.API_VERSIONS || apiKey == ApiKeys.CONSUMER_GROUP_DESCRIBE ? ROUTINE : FAILURE;
             case CONCURRENT_TRANSACTIONS,
                     UNSTABLE_OFFSET_COMMIT,
                     STALE_MEMBER_EPOCH,

@@ -9,13 +9,16 @@ import java.util.Map;
 public final class Evidence {
 
     /** An option with more values is omitted, which only widens the selection. A {@link Tally} keeps more names than this. */
-    private static final int MAX_VALUES = 4;
+    private static final int MAX_VALUES = 3;
+
+    private static final int MAX_APIS = 8;
 
     private final Map<String, List<String>> options = new LinkedHashMap<>();
 
-    /** Selects the exchanges between the clients and the brokers of a tally, in its APIs. */
+    /** Selects the exchanges of a tally's clients in its APIs, and with its broker if it has only one. */
     static Evidence of(Tally tally) {
-        return new Evidence().anyOf("--only", tally.apis()).brokers(tally).clients(tally);
+        Evidence evidence = new Evidence().anyOf("--only", tally.apis()).clients(tally);
+        return tally.brokers().size() == 1 ? evidence.brokers(tally) : evidence;
     }
 
     /** Selects the exchanges of a tally's groups. */
@@ -48,7 +51,8 @@ public final class Evidence {
     }
 
     Evidence anyOf(String option, List<String> values) {
-        if (!values.isEmpty() && values.size() <= MAX_VALUES) {
+        if (!values.isEmpty()
+                && (values.size() <= MAX_VALUES || (option.equals("--only") && values.size() <= MAX_APIS))) {
             options.put(option, values.stream().distinct().toList());
         }
         return this;

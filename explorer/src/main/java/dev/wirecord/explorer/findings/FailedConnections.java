@@ -73,9 +73,9 @@ final class FailedConnections {
         Instant lastContact = routes.lastContact(key.address());
         String advice;
         if (lastContact != null) {
-            advice = "It has other traffic" + (lastContact.isAfter(tally.end()) ? " afterwards" : " before that")
-                    + ": check whether the broker " + (lastContact.isAfter(tally.end()) ? "restarted" : "stopped")
-                    + ", or a firewall blocks this client.";
+            advice = lastContact.isAfter(tally.end())
+                    ? "It received requests afterwards: check for a broker restart, or a firewall that blocks this client."
+                    : "It received requests earlier: check whether the broker has stopped or lost its network.";
         } else {
             advice = "Check that the broker is running, and that "
                     + (brokers.isEmpty() ? "bootstrap.servers" : "advertised.listeners")

@@ -26,6 +26,7 @@ final class ResponseErrors {
     private static final int MAX_ROWS = 1_000;
 
     private static final int MAX_NAMES = 20;
+    private static final String NO_RECOVERY = " The traffic shows no quick and lasting recovery.";
 
     private record Key(
             KafkaError error, String api, @Nullable ClientName client, List<String> topics, List<String> groups) {}
@@ -152,7 +153,7 @@ final class ResponseErrors {
             findings.add(new Finding(
                     ErrorPolicy.kind(error),
                     tally.where() + " returned " + error.name() + " to " + tally.requests() + ".",
-                    error.meaning(),
+                    error.meaning() + (ErrorPolicy.of(error) != ErrorPolicy.FAILURE ? NO_RECOVERY : ""),
                     tally,
                     Evidence.of(tally).errors()));
         });

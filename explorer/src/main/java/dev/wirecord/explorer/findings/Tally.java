@@ -6,6 +6,7 @@ import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.NameText;
+import dev.wirecord.explorer.text.VisibleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -221,6 +222,12 @@ public final class Tally {
 
     /** Returns the escaped clients as a phrase. */
     public String who() {
+        if (clients.size() > 1
+                && clients.stream().map(ClientName::host).distinct().count() == 1) {
+            return Phrases.list(clients.stream()
+                            .map(client -> NameText.quoted(client.id()))
+                            .toList()) + " at " + VisibleText.of(clients.get(0).host());
+        }
         return Phrases.list(clients.stream().map(ClientName::text).toList());
     }
 
