@@ -20,6 +20,7 @@ final class Coverage {
     private long requests;
     private long hidden;
     private long undecoded;
+    private long withoutAcks;
     private long unknownOutcomes;
     private long tlsConnections;
     private final Set<String> unseenBrokers = new TreeSet<>();
@@ -37,6 +38,8 @@ final class Coverage {
                 || details.outcome() == ExchangeOutcome.REQUESTS_ONLY
                 || details.outcome() == ExchangeOutcome.RESPONSE_NOT_RECORDED) {
             unknownOutcomes++;
+        } else if (details.outcome() == ExchangeOutcome.NO_RESPONSE_EXPECTED) {
+            withoutAcks++;
         } else if (!details.problems().isEmpty()) {
             undecoded++;
         }
@@ -82,6 +85,7 @@ final class Coverage {
         addCount(phrases, tlsConnections, "TLS connection", "");
         addCount(phrases, hidden, "request", " that the filters hide");
         addCount(phrases, unknownOutcomes, "request", " with an unknown outcome");
+        addCount(phrases, withoutAcks, "request", " with acks=0");
         addCount(phrases, undecoded, "exchange", " that could not be fully decoded");
 
         if (isOverLimit) {

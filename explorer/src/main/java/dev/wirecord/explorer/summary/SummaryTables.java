@@ -29,7 +29,13 @@ public final class SummaryTables {
         SummaryTables tables = new SummaryTables(summary);
         return Stream.of(
                         tables.clients(),
-                        tables.latencies(Summary.Category.NORMAL, "latency", "Latency", ""),
+                        tables.latencies(
+                                Summary.Category.NORMAL,
+                                "latency",
+                                "Latency",
+                                summary.totals().withoutResponse() == 0
+                                        ? ""
+                                        : "Requests without a response are not included."),
                         tables.latencies(
                                 Summary.Category.LONG_POLL,
                                 "long-polls",

@@ -95,6 +95,24 @@ class ErrorFindingsTest {
     }
 
     @Test
+    void errorsAreInvisibleWithoutAcks() {
+        shop.request(10, 9, produce().setAcks((short) 0));
+        assertEquals(
+                "1 request with acks=0",
+                capture.findings().summary().at("/unchecked/0").asText());
+    }
+
+    @Test
+    void theCommandKeepsCustomSchemas() {
+        send(shop, 10, 0, Errors.MESSAGE_TOO_LARGE);
+        String command = capture.findings("--schemas", Market.SCHEMAS)
+                .first()
+                .get("command")
+                .asText();
+        assertTrue(command.replace("'", "").endsWith("--errors --schemas " + Market.SCHEMAS + " -f FILE"), command);
+    }
+
+    @Test
     void anErrorBeyondTheLimitOfRowsIsStillFound() {
         for (int i = 0; i < 1_100; i++) {
             capture.connect("member-" + i, 2)
