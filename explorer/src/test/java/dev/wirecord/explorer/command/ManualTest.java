@@ -84,8 +84,12 @@ class ManualTest {
     /** Also of the examples that need a shell, files or somebody's cluster. */
     @Test
     void examplesHaveOptionsThatExist() {
-        List<Page> pages = new ArrayList<>(
-                List.of(Page.readme(), Page.read("explorer.md"), Page.read("captures.md"), Page.read("storage.md")));
+        List<Page> pages = new ArrayList<>(List.of(
+                Page.readme(),
+                Page.read("explorer.md"),
+                Page.read("captures.md"),
+                Page.read("findings.md"),
+                Page.read("storage.md")));
         pages.addAll(MANUAL);
         List<String> examples = commands(pages).stream()
                 .map(command -> command.line().replaceFirst(" [|>] .*", ""))
