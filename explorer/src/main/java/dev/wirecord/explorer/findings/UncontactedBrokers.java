@@ -86,8 +86,7 @@ final class UncontactedBrokers {
             return referral.isRetried || hasStalled(referral);
         }
         // Java's admin client sends everything but its first lookup to advertised addresses. A librdkafka consumer
-        // without a group
-        // shows only by its retries that it needs a leader.
+        // without a group shows only by its retries that it needs a leader.
         boolean mayBeStuck = !activity.isPastBootstrap || (referral.isRequested && !activity.isJava);
         return mayBeStuck
                 && referral.isRetried
