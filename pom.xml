@@ -559,6 +559,8 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-plugin.version}</version>
         <configuration>
+          <!-- The default depends on Git and on the platform, so a source archive would fail the check on Windows. -->
+          <lineEndings>UNIX</lineEndings>
           <java>
             <includes>
               <include>src/main/java/**/*.java</include>
