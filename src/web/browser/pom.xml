@@ -123,6 +123,7 @@
         <configuration>
           <includes>
             <include>META-INF/LICENSE</include>
+            <include>META-INF/licenses/**</include>
             <include>**/*.js</include>
           </includes>
         </configuration>

@@ -85,6 +85,25 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <!-- Not into META-INF/kafka: in wirecord.jar, that has the notice of the catalog's Kafka release. -->
+            <id>unpack-notice</id>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <includes>NOTICE,LICENSE</includes>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${older-kafka.version}</version>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF/licenses/kafka-older</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
