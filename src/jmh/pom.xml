@@ -252,7 +252,7 @@
                 </goals>
                 <configuration>
                   <executable>java</executable>
-                  <commandlineArgs>-cp %classpath dev.wirecord.jmh.cost.Cost ${maven.multiModuleProjectDirectory}/catalog/target/schemas/clients/common/message</commandlineArgs>
+                  <commandlineArgs>-cp %classpath dev.wirecord.jmh.cost.Cost "${maven.multiModuleProjectDirectory}/catalog/target/schemas/clients/common/message"</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

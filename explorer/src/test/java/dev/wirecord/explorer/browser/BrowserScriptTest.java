@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.browser;
 
+import static dev.wirecord.support.Shell.quote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,8 +61,10 @@ class BrowserScriptTest {
         program("chromium", "");
         program(
                 "apt-get",
-                "echo \"apt-get $*\" >>" + machine.resolve("log") + "; [ \"$2\" = update ] || { echo '#!/bin/bash' >"
-                        + machine.resolve("chromedriver") + "; /bin/chmod +x " + machine.resolve("chromedriver")
+                "echo \"apt-get $*\" >>" + quote(machine.resolve("log"))
+                        + "; [ \"$2\" = update ] || { echo '#!/bin/bash' >"
+                        + quote(machine.resolve("chromedriver")) + "; /bin/chmod +x "
+                        + quote(machine.resolve("chromedriver"))
                         + "; }");
 
         assertEquals(machine.resolve("chromium") + "\n" + machine.resolve("chromedriver") + "\n", run());

@@ -209,8 +209,9 @@ class CommandConfigTest {
                         misnamed,
                         file(
                                 "security.protocol=ssl\nssl.endpoint.identification.algorithm=none\nssl.ca.location="
-                                        + directory + "\nssl.certificate.location=" + otherHost.certificatePem()
-                                        + "\nssl.key.location=" + ec,
+                                        + path(directory) + "\nssl.certificate.location="
+                                        + path(otherHost.certificatePem())
+                                        + "\nssl.key.location=" + path(ec),
                                 UTF_8))
                 .expect(0);
     }
@@ -456,7 +457,7 @@ class CommandConfigTest {
                 HexFormat.of().formatHex(source.getCertificate("broker").getEncoded());
         Path ca = file(TestKey.pem("TRUSTED CERTIFICATE", HexFormat.of().parseHex(certificate + settings)), UTF_8);
 
-        send(saslTls, file(KCAT + "ssl.ca.location=" + ca, UTF_8)).expect(exitCode);
+        send(saslTls, file(KCAT + "ssl.ca.location=" + path(ca), UTF_8)).expect(exitCode);
     }
 
     @Test

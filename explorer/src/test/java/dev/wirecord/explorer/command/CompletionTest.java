@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import static dev.wirecord.support.Shell.quote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -33,7 +34,7 @@ class CompletionTest {
     /** What bash offers for the last of the words, which it has broken at colons and equals signs. */
     private static String complete(String... words) throws IOException {
         String line = Stream.of(words).map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        String commands = "source " + script + "\nCOMP_WORDS=(wirecord " + line + ")\nCOMP_CWORD=" + words.length
+        String commands = "source " + quote(script) + "\nCOMP_WORDS=(wirecord " + line + ")\nCOMP_CWORD=" + words.length
                 + "\n$(complete -p wirecord | sed 's/.*-F \\([^ ]*\\).*/\\1/') 2>/dev/null\necho \"${COMPREPLY[*]}\"";
         Process bash = new ProcessBuilder("bash", "-c", commands).start();
         return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

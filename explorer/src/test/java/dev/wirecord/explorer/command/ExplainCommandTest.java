@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import static dev.wirecord.support.Shell.quote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -101,7 +102,7 @@ class ExplainCommandTest {
     void readsPipesWithNames(@TempDir Path folder) throws Exception {
         Path pipe = folder.resolve("pipe");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
-        new ProcessBuilder("sh", "-c", "printf '" + hex(HEARTBEAT) + "' > " + pipe).start();
+        new ProcessBuilder("sh", "-c", "printf '" + hex(HEARTBEAT) + "' > " + quote(pipe)).start();
 
         assertEquals(Run.of("explain", hex(HEARTBEAT)).expect(0), Run.of("explain", "-f", pipe.toString()));
     }

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command;
 
+import static dev.wirecord.support.Shell.quote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -151,7 +152,7 @@ class PackagedIT {
             })
     @EnabledOnOs(OS.LINUX)
     void aFullDiskIsAnError(String arguments, @TempDir Path folder) throws Exception {
-        String command = "cd " + folder + " && " + LAUNCHER + " " + arguments + " > /dev/full";
+        String command = "cd " + quote(folder) + " && " + quote(LAUNCHER) + " " + arguments + " > /dev/full";
         Run run = run(Map.of(), REQUEST, "sh", "-c", command).expect(1);
 
         assertTrue(run.err().contains("wirecord: standard output cannot be written: "), run.err());
@@ -160,7 +161,8 @@ class PackagedIT {
     @Test
     void aReaderThatHasEnoughIsNone() throws Exception {
         // The pipe holds less than the schemas of all versions.
-        String command = LAUNCHER + " versions Fetch --json | head -n 1; " + LAUNCHER + " apis --json | true";
+        String command =
+                quote(LAUNCHER) + " versions Fetch --json | head -n 1; " + quote(LAUNCHER) + " apis --json | true";
         Run run = run(Map.of(), "", "sh", "-c", command).expect(0);
 
         assertEquals("[ {\n", run.out());
@@ -171,7 +173,7 @@ class PackagedIT {
     void argumentsAreReadInAnyLocale() throws Exception {
         String json = "{\"clientSoftwareName\": \"\u00fc\", \"clientSoftwareVersion\": \"\"}";
         // Arguments of a child process are in the encoding of this one, and a script's are not.
-        String[] script = {"sh", "-c", LAUNCHER + " encode ApiVersions -v 3 \"$(cat)\""};
+        String[] script = {"sh", "-c", quote(LAUNCHER) + " encode ApiVersions -v 3 \"$(cat)\""};
         // compact "\u00fc", compact empty, no tagged fields
         for (String locale : List.of("C", "C.UTF-8", "xx_XX.UTF-8")) {
             assertEquals(
@@ -183,7 +185,7 @@ class PackagedIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void argumentsWhoseLettersAreLostAreRefused() throws Exception {
-        String command = JAVA + " -jar " + JAR + " encode ApiVersions -v 3 \"$(cat)\"";
+        String command = quote(Path.of(JAVA)) + " -jar " + quote(JAR) + " encode ApiVersions -v 3 \"$(cat)\"";
         Run run = run(Map.of("LC_ALL", "C"), "{\"clientSoftwareName\": \"a\u00fc\"}", "sh", "-c", command);
 
         assertEquals(
@@ -196,7 +198,7 @@ class PackagedIT {
     @Test
     void aTildeIsTheHomeFolder(@TempDir Path home) throws Exception {
         Map<String, String> environment = Map.of("HOME", home.toString());
-        String encode = LAUNCHER + " encode ApiVersions -v 0 {} --frame --client-id test --correlation-id 7";
+        String encode = quote(LAUNCHER) + " encode ApiVersions -v 0 {} --frame --client-id test --correlation-id 7";
 
         run(environment, "", "sh", "-c", encode + " '--output=~/request.bin'").expect(0);
         assertEquals(18, Files.size(home.resolve("request.bin")));

@@ -1,5 +1,6 @@
 package dev.wirecord.console;
 
+import static dev.wirecord.support.Shell.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -122,8 +123,8 @@ class ConsoleToolsTest {
 
     /** Writes a stand-in for Kafka's script, which also appends Kafka's jars to CLASSPATH. */
     private void script(String name, String mainClass) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String text = "#!/bin/sh\nexec '" + java + "' -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        String text = "#!/bin/sh\nexec " + quote(java) + " -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
                 + " -cp \"$CLASSPATH:$KAFKA_LIBS\" " + mainClass + " \"$@\"\n";
         assertTrue(Files.writeString(directory.resolve(name), text).toFile().setExecutable(true));
     }

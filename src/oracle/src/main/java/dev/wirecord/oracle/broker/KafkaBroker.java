@@ -2,6 +2,8 @@ package dev.wirecord.oracle.broker;
 
 import dev.wirecord.support.TagGuard;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -11,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
@@ -73,7 +75,7 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /**
-     * Starts a broker with more settings, as {@code server.properties} has them. Listeners and advertised listeners are added to
+     * Starts a broker with more configs, whose values need no escaping. Listeners and advertised listeners are added to
      * the plaintext one.
      */
     public static KafkaBroker start(Map<String, String> settings) {
@@ -112,7 +114,7 @@ public final class KafkaBroker implements AutoCloseable {
         try {
             KafkaBroker broker = new KafkaBroker(node, ports);
             try {
-                Files.writeString(broker.configuration, broker.serverProperties());
+                broker.writeServerProperties();
                 broker.runUntilItAnswers();
             } catch (Throwable failure) {
                 broker.close();
@@ -231,24 +233,20 @@ public final class KafkaBroker implements AutoCloseable {
         }
     }
 
-    private String serverProperties() {
+    private void writeServerProperties() throws IOException {
         int controller = node.isFirst() ? ports.controller() : node.controllerPort();
         String roles = node.isFirst() ? "broker,controller" : "broker";
         String listeners = (node.isFirst() ? ",CONTROLLER://" + HOST + ":" + controller : "")
                 + (node.settings().containsKey(LISTENERS)
                         ? "," + node.settings().get(LISTENERS)
                         : "");
-        String others = node.settings().entrySet().stream()
-                .filter(setting -> !setting.getKey().equals(LISTENERS))
-                .map(setting -> setting.getKey() + "=" + own(setting.getKey()) + setting.getValue() + "\n")
-                .collect(Collectors.joining());
-        return """
-                process.roles=%6$s
-                node.id=%7$d
-                listeners=PLAINTEXT://%1$s:%2$d%8$s
+        String defaults =
+                """
+                process.roles=%5$s
+                node.id=%6$d
+                listeners=PLAINTEXT://%1$s:%2$d%7$s
                 controller.listener.names=CONTROLLER
                 controller.quorum.bootstrap.servers=%1$s:%3$d
-                log.dirs=%4$s
 
                 # One node has nobody to replicate to.
                 offsets.topic.replication.factor=1
@@ -262,22 +260,24 @@ public final class KafkaBroker implements AutoCloseable {
                 transaction.state.log.num.partitions=1
                 share.coordinator.state.topic.num.partitions=1
                 group.initial.rebalance.delay.ms=0
-                connections.max.reauth.ms=%5$d
+                connections.max.reauth.ms=%4$d
                 num.network.threads=1
                 num.io.threads=2
                 # Allocated up front; the default is 128 MB.
                 log.cleaner.dedupe.buffer.size=2097152
-                %9$s
-                """.formatted(
-                        HOST,
-                        ports.broker(),
-                        controller,
-                        folder.resolve("data"),
-                        SESSION.toMillis(),
-                        roles,
-                        node.id(),
-                        listeners,
-                        others);
+                """.formatted(HOST, ports.broker(), controller, SESSION.toMillis(), roles, node.id(), listeners);
+        Properties properties = new Properties();
+        properties.load(new StringReader(defaults));
+        properties.setProperty("log.dirs", folder.resolve("data").toString());
+        node.settings().forEach((name, value) -> {
+            if (!name.equals(LISTENERS)) {
+                properties.setProperty(name, own(name) + value);
+            }
+        });
+        // Kafka reads ISO 8859-1. Storing to a stream escapes the other characters of a path, and its backslashes.
+        try (OutputStream file = Files.newOutputStream(configuration)) {
+            properties.store(file, null);
+        }
     }
 
     private String own(String setting) {
