@@ -23,35 +23,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same sources give the same files, byte for byte, in whatever order and however often they are compiled. */
 @Tag("slow")
+@Tag("core")
 class DeterminismTest {
+
+    private static final Map<String, byte[]> BASELINE = compile(sources());
 
     @Test
     void orderOfSourcesAndRepetitionChangeNothing() {
-        List<JavaFileObject> sources = new ArrayList<>();
-        Golden.all().forEach(golden -> sources.addAll(golden.inputs()));
-        Map<String, byte[]> first = compile(sources);
+        List<JavaFileObject> sources = sources();
         Map<String, byte[]> second = compile(sources);
         Collections.reverse(sources);
         Map<String, byte[]> reversed = compile(sources);
-        assertFalse(first.isEmpty());
-        assertSameFiles(first, second);
-        assertSameFiles(first, reversed);
+        assertFalse(BASELINE.isEmpty());
+        assertSameFiles(BASELINE, second);
+        assertSameFiles(BASELINE, reversed);
     }
 
     /** Persian has digits of its own, and Turkish another capital i. */
     @ParameterizedTest
     @ValueSource(strings = {"fa", "tr"})
     void theLanguageOfTheMachineChangesNothing(String language) {
-        List<JavaFileObject> sources = new ArrayList<>();
-        Golden.all().forEach(golden -> sources.addAll(golden.inputs()));
-        Map<String, byte[]> expected = compile(sources);
+        List<JavaFileObject> sources = sources();
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag(language));
         try {
-            assertSameFiles(expected, compile(sources));
+            assertSameFiles(BASELINE, compile(sources));
         } finally {
             Locale.setDefault(before);
         }
+    }
+
+    private static List<JavaFileObject> sources() {
+        List<JavaFileObject> sources = new ArrayList<>();
+        Golden.all().forEach(golden -> sources.addAll(golden.inputs()));
+        return sources;
     }
 
     private static void assertSameFiles(Map<String, byte[]> expected, Map<String, byte[]> actual) {
