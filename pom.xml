@@ -65,6 +65,9 @@
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.timeout.mode>disabled_on_debug</test.timeout.mode>
     <test.seeds.percent>100</test.seeds.percent>
+    <!-- The default build excludes these tests and -Prest selects them, so the two run each test exactly once. -->
+    <test.rest>browser | jdk | ((broker | slow) &amp; !core)</test.rest>
+    <excludedGroups>${test.rest}</excludedGroups>
 
     <auto-service.version>1.1.1</auto-service.version>
     <compile-testing.version>0.24.0</compile-testing.version>
@@ -603,10 +606,36 @@
       </dependencies>
     </profile>
     <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What -Pfull adds to the default build. -->
+      <id>rest</id>
+      <properties>
+        <groups>${test.rest}</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Otherwise -Dtest=NAME would pass without running a tagged test. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
       <!-- CONTRIBUTING.md lists what this leaves out. -->
       <id>quick</id>
       <properties>
-        <excludedGroups>broker,browser,slow</excludedGroups>
+        <excludedGroups>broker,browser,jdk,slow</excludedGroups>
         <test.seeds.percent>10</test.seeds.percent>
         <!-- An argument cannot be empty, so these repeat another one. -->
         <checks.main>-XDcompilePolicy=simple</checks.main>

@@ -19,6 +19,7 @@
   <properties>
     <!-- What skips tests skips the projects too. -->
     <skipTests>${maven.test.skip}</skipTests>
+    <it.skip>true</it.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.directory>${project.basedir}</it.directory>
@@ -71,8 +72,8 @@
       <plugin>
         <artifactId>maven-invoker-plugin</artifactId>
         <configuration>
-          <skipInstallation>${skipTests}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
+          <skipInstallation>${it.skip}</skipInstallation>
+          <skipInvocation>${it.skip}</skipInvocation>
           <projectsDirectory>${it.directory}/projects</projectsDirectory>
           <!-- The module in net/ builds these. -->
           <pomExcludes>
@@ -118,9 +119,15 @@
 
   <profiles>
     <profile>
-      <id>quick</id>
+      <id>full</id>
       <properties>
-        <skipTests>true</skipTests>
+        <it.skip>${skipTests}</it.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>rest</id>
+      <properties>
+        <it.skip>${skipTests}</it.skip>
       </properties>
     </profile>
   </profiles>

@@ -7,6 +7,7 @@ import dev.wirecord.processor.fixture.OtherJdk;
 import dev.wirecord.processor.fixture.Workspace;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompactSourceFileTest {
 
     @Test
+    @Tag("jdk")
     void reportsMessagesAndStructs(@TempDir Path classes) {
         String advice = " is declared in a compact source file, and generated code cannot use it. "
                 + "Move it and the types of its components to their own source files.";

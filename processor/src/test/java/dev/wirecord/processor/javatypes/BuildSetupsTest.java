@@ -127,6 +127,7 @@ class BuildSetupsTest {
     }
 
     @Test
+    @Tag("jdk")
     void aLaterJavac() {
         assertEquals(expected, OtherJdk.require(21).run(BuildSetupsTest.class, output.toString(), messages.toString()));
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Draft versions stay out of the lock until they are stable. */
 @Tag("slow")
+@Tag("core")
 class DraftVersionTest extends LockFixture {
 
     private static final String STABLE = ", versions = \"0-1\"";

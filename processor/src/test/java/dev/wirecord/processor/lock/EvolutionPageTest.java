@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies each section of the page to the locked first release, and checks the results in the comments. */
 @Tag("slow")
+@Tag("core")
 class EvolutionPageTest extends OrderFixture {
 
     private static final String FIRST_RELEASE = "The first release";

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Following the advice of a lock error compiles without further diagnostics. */
 @Tag("slow")
+@Tag("core")
 class LockAdviceTest extends LockFixture {
 
     /** Declares an order; {@code @(} abbreviates {@code @KafkaField(}. */

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a successful compilation writes the lock. */
 @Tag("slow")
+@Tag("core")
 class LockWritingTest extends LockFixture {
 
     private static final JavaFileObject ORDER = message("shop.Order", "int id");

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Enums and sealed interfaces follow the same rules for their codes. */
 @Tag("slow")
+@Tag("core")
 class LockedCodesTest extends OrderFixture {
 
     /** Declares the type S from members such as {@code "#0 A, ?"}, where {@code ?} is the fallback. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A field's Java type may change as long as its bytes keep their meaning. */
 @Tag("slow")
+@Tag("core")
 class LockedTypesTest extends OrderFixture {
 
     private static final String TYPES = """

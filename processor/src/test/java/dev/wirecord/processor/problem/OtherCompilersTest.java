@@ -32,6 +32,7 @@ class OtherCompilersTest {
             new EclipseCompiler().getStandardFileManager(null, Locale.ROOT, UTF_8);
 
     @TestFactory
+    @Tag("jdk")
     Stream<DynamicTest> aLaterJavac() {
         Map<String, List<String>> given = byFolder(OtherJdk.require(21).run(PrintProblems.class));
         return ProblemFolder.all()

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * case names, and with no other; those that come near it compile to codecs that work.
  */
 @Tag("slow")
+@Tag("core")
 class RulesTest {
 
     /** Versions, flexible versions, tags, null, defaults, structs, keys, zero copy, entity types, messages, JSON. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Apache Kafka understands what our codecs write, and they understand what it answers. */
 @Tag("broker")
+@Tag("core")
 class RealBrokerTest {
 
     private static KafkaBroker broker;

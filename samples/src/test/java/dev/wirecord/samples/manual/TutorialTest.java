@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * replace Maven, which is too slow to start for every step; src/it/projects/greeting builds the same pom with Maven.
  */
 @Tag("slow")
+@Tag("core")
 class TutorialTest {
 
     private static final String COMPILE = "mvn -q compile";

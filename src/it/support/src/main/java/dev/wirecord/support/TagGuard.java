@@ -10,8 +10,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Fails a test that starts a broker or a browser without the tag that excludes it from the quick build. JUnit finds this listener
- * as a service. Thread-safe.
+ * Fails a test that starts a broker, a browser or a second JDK without the tag that excludes it from the shorter builds. JUnit finds
+ * this listener as a service. Thread-safe.
  */
 public final class TagGuard implements TestExecutionListener {
 
@@ -25,7 +25,7 @@ public final class TagGuard implements TestExecutionListener {
     public static void require(String tag) {
         if (!RUNNING.isEmpty() && !isRunning(tag) && !isOnCaller(tag)) {
             throw new AssertionError(
-                    "a test that uses a real %1$s must have @Tag(\"%1$s\"), so that -Pquick excludes it"
+                    "a test that uses a real %1$s must have @Tag(\"%1$s\"), so that shorter builds exclude it"
                             .formatted(tag));
         }
     }

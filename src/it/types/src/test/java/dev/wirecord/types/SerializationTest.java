@@ -55,6 +55,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -306,6 +307,7 @@ class SerializationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void longListsTravel(Transport transport) throws Exception {
         // Copying the array for each element would exceed the timeout of the test.
         Int64List list = Int64List.wrap(LongStream.range(0, 2_000_000).toArray());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.wirecord.support.Repository;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The compilations that are measured succeed, so that the measurement does not rot. */
@@ -17,6 +18,7 @@ class CompileCostTest {
     }
 
     @Test
+    @Tag("slow")
     void fiftySchemasCompile() {
         assertDoesNotThrow(() -> new CompileCost(SCHEMAS).compile(50));
     }

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class MalformedResponseTest {
     }
 
     @Test
+    @Tag("slow")
     void everyDamagedResponseKeepsItsTitle() {
         int versions = 0;
         for (Api api : REGISTRY.apis()) {
