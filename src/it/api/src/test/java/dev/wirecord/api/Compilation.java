@@ -1,9 +1,14 @@
 package dev.wirecord.api;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,6 +25,8 @@ final class Compilation {
     /** The program of the first release: its source, its classes, its wire lock and what it prints. */
     static final Path RELEASED = Path.of("released");
 
+    private static final Path CLASSES = Path.of("target", "classes");
+
     private Compilation() {}
 
     /**
@@ -33,14 +40,27 @@ final class Compilation {
 
     /** Compiles a copy of the files in {@code sourceDirectory}, and returns the directory of the classes. */
     static Path compile(Path sourceDirectory, Path project, String... processorOptions) throws IOException {
-        Path classes = Files.createDirectories(project.resolve("target").resolve("classes"));
+        StringWriter messages = new StringWriter();
+        assertTrue(run(sourceDirectory, project, messages, processorOptions), messages::toString);
+        return project.resolve(CLASSES);
+    }
+
+    /** Asserts that the compilation fails, and returns the compiler's output. */
+    static String errors(Path sourceDirectory, Path project, String... processorOptions) throws IOException {
+        StringWriter messages = new StringWriter();
+        assertFalse(run(sourceDirectory, project, messages, processorOptions), "the compilation must fail");
+        return messages.toString();
+    }
+
+    private static boolean run(Path sourceDirectory, Path project, StringWriter messages, String... processorOptions)
+            throws IOException {
+        Path classes = Files.createDirectories(project.resolve(CLASSES));
         List<String> options = new ArrayList<>(
                 List.of("--release", "17", "-Xlint:all,-processing", "-Werror", "-d", classes.toString()));
         options.addAll(List.of(processorOptions));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter messages = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            boolean isCompiled = compiler.getTask(
+            return compiler.getTask(
                             messages,
                             files,
                             null,
@@ -48,12 +68,30 @@ final class Compilation {
                             null,
                             files.getJavaFileObjectsFromPaths(sources(sourceDirectory, project.resolve("src"))))
                     .call();
-            assertTrue(isCompiled, messages::toString);
         }
-        return classes;
     }
 
-    private static List<Path> sources(Path sourceDirectory, Path folder) throws IOException {
+    /** Generates records from exported schema files, and returns the directory of the classes. */
+    static Path importSchemas(Path schemas, Path directory) throws IOException {
+        Path importer = Files.createDirectory(directory.resolve("importer"));
+        Files.writeString(
+                importer.resolve("package-info.java"),
+                "@dev.wirecord.annotation.KafkaSchemas package org.example.imported;");
+        return compile(importer, directory.resolve("imported"), "-Awirecord.schemas=" + schemas.toAbsolutePath());
+    }
+
+    /** Returns a codec that {@link #importSchemas} generated. */
+    static MessageCodec<?> importedCodec(ClassLoader loader, String message) throws ClassNotFoundException {
+        return CodecRegistry.load(loader).codec(loader.loadClass("org.example.imported." + message));
+    }
+
+    /** Returns a class loader that links the classes of a program against the current modules. */
+    static URLClassLoader loader(Path classes) throws IOException {
+        return new URLClassLoader(new URL[] {classes.toUri().toURL()}, Compilation.class.getClassLoader());
+    }
+
+    /** Copies the source files into a new directory, and returns the copies. */
+    static List<Path> sources(Path sourceDirectory, Path folder) throws IOException {
         Files.createDirectory(folder);
         List<Path> copies = new ArrayList<>();
         try (DirectoryStream<Path> sources = Files.newDirectoryStream(sourceDirectory)) {

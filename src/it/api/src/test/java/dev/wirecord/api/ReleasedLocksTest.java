@@ -43,7 +43,7 @@ class ReleasedLocksTest {
         Compilation.compile(sources, directory.resolve("again"), option, "-Awirecord.lock.mode=check", "-proc:only");
     }
 
-    private static List<String> entries(String lock) {
+    static List<String> entries(String lock) {
         return lock.lines()
                 .filter(line -> !line.startsWith("#") && !line.equals("format 2"))
                 .toList();

@@ -11,7 +11,6 @@ import dev.wirecord.record.Records;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +41,7 @@ class ReleasedProgramTest {
         String fields = "00".repeat(16) + "000164 00000000 00000000 0001 00 0000000000000000 000000010a 000000010b";
         byte[] body = HexFormat.of().parseHex(fields.replace(" ", ""));
         ByteBuffer direct = ByteBuffer.allocateDirect(body.length).put(0, body);
-        URL[] program = {Compilation.RELEASED.resolve("classes").toUri().toURL()};
-        try (URLClassLoader loader = new URLClassLoader(program, getClass().getClassLoader())) {
+        try (URLClassLoader loader = Compilation.loader(Compilation.RELEASED.resolve("classes"))) {
             MessageCodec<?> codec = CodecRegistry.load(loader).request(1001);
 
             Object request = codec.read(ByteReader.viewOf(direct, ReadProfile.STRICT, ReadLimits.DEFAULT), 0);
@@ -86,8 +84,7 @@ class ReleasedProgramTest {
     static String run(String mainClass, Path classes) throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream standard = System.out;
-        URL[] program = {classes.toUri().toURL()};
-        try (URLClassLoader loader = new URLClassLoader(program, ReleasedProgramTest.class.getClassLoader());
+        try (URLClassLoader loader = Compilation.loader(classes);
                 PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
             System.setOut(out);
             loader.loadClass(mainClass).getMethod("main", String[].class).invoke(null, (Object) new String[0]);

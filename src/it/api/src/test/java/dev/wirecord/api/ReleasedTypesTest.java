@@ -1,5 +1,7 @@
 package dev.wirecord.api;
 
+import static dev.wirecord.api.Compilation.importedCodec;
+import static dev.wirecord.api.Compilation.loader;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,16 +13,13 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.SchemaJson;
-import dev.wirecord.json.WirecordJson;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
-import dev.wirecord.serde.WirecordSerde;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,12 +45,12 @@ class ReleasedTypesTest {
     private static final Path LOCK = TYPES.resolve("wire.lock");
 
     private static final List<StoredValue> VALUES = List.of(
-            new StoredValue("key", "InvoiceKey", 0),
-            new StoredValue("minimal", "Invoice", 0),
-            new StoredValue("minimal", "Invoice", 2),
-            new StoredValue("invoice", "Invoice", 0),
-            new StoredValue("invoice", "Invoice", 1),
-            new StoredValue("invoice", "Invoice", 2));
+            new StoredValue(TYPES, "key", "InvoiceKey", 0),
+            new StoredValue(TYPES, "minimal", "Invoice", 0),
+            new StoredValue(TYPES, "minimal", "Invoice", 2),
+            new StoredValue(TYPES, "invoice", "Invoice", 0),
+            new StoredValue(TYPES, "invoice", "Invoice", 1),
+            new StoredValue(TYPES, "invoice", "Invoice", 2));
 
     private static Path rebuiltClasses;
     private static Path importedClasses;
@@ -60,15 +59,7 @@ class ReleasedTypesTest {
     static void compile(@TempDir Path directory) throws IOException {
         Path rebuiltLock = Files.copy(LOCK, directory.resolve("wire.lock"));
         rebuiltClasses = Compilation.compile(SOURCES, directory.resolve("rebuilt"), "-Awirecord.lock=" + rebuiltLock);
-
-        Path importer = Files.createDirectory(directory.resolve("importer"));
-        Files.writeString(
-                importer.resolve("package-info.java"),
-                "@dev.wirecord.annotation.KafkaSchemas package org.example.imported;");
-        importedClasses = Compilation.compile(
-                importer,
-                directory.resolve("imported"),
-                "-Awirecord.schemas=" + TYPES.resolve("schemas").toAbsolutePath());
+        importedClasses = Compilation.importSchemas(TYPES.resolve("schemas"), directory);
     }
 
     @Test
@@ -99,15 +90,11 @@ class ReleasedTypesTest {
             var error = assertThrows(UnsupportedVersionException.class, () -> old.lowestVersionIn(Versions.ALL));
             assertTrue(String.valueOf(error.getMessage()).contains("Recompile the record"), error.getMessage());
 
-            assertKeepsItsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), new StoredValue("invoice", "Invoice", 0));
-            assertKeepsItsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), new StoredValue("invoice", "Invoice", 2));
+            new StoredValue(TYPES, "invoice", "Invoice", 0)
+                    .assertRangeKeepsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), "0+");
+            new StoredValue(TYPES, "invoice", "Invoice", 2)
+                    .assertRangeKeepsBytes(CodecRegistry.load(rebuilt).codec("Invoice"), "0+");
         }
-    }
-
-    private static <T> void assertKeepsItsBytes(MessageCodec<T> codec, StoredValue stored) throws IOException {
-        T value = codec.decodeWithVersion(stored.bytes());
-        int version = codec.lowestVersionIn(Versions.ALL).applyAsInt(value);
-        assertArrayEquals(stored.bytes(), codec.encodeWithVersion(value, version));
     }
 
     @Test
@@ -159,7 +146,8 @@ class ReleasedTypesTest {
         try (URLClassLoader loader = loader(importedClasses)) {
             for (StoredValue stored : VALUES) {
                 MessageCodec<?> codec = importedCodec(loader, stored.message());
-                assertMatchesFiles(codec, codec.decodeWithVersion(stored.bytes()), stored);
+                stored.assertMatchesBytes(codec, codec.decodeWithVersion(stored.bytes()));
+                stored.assertMatchesJson(codec, codec.decodeWithVersion(stored.bytes()));
             }
         }
     }
@@ -167,7 +155,7 @@ class ReleasedTypesTest {
     @Test
     void releasedSchemaFilesConvertStoredValuesWithoutClasses() throws IOException {
         for (StoredValue stored : VALUES) {
-            SchemaJson json = SchemaJson.of(SchemaFiles.read(TYPES.resolve("schemas/" + stored.message() + ".json")));
+            SchemaJson json = SchemaJson.of(SchemaFiles.read(stored.schemaFile()));
             String readable = json.withReadableValues().toJson(stored.bytes());
 
             assertEquals(stored.text(".json"), json.toJson(stored.bytes()), stored.fileName());
@@ -186,37 +174,17 @@ class ReleasedTypesTest {
             assertEquals(VALUES.size(), examples.size());
             for (StoredValue stored : VALUES) {
                 Object example = Objects.requireNonNull(examples.get(stored.fileName()), stored.fileName());
-                assertMatchesFiles(CodecRegistry.load(loader).codec(example.getClass()), example, stored);
+                MessageCodec<?> codec = CodecRegistry.load(loader).codec(example.getClass());
+                stored.assertMatchesBytes(codec, example);
+                stored.assertMatchesJson(codec, example);
             }
         }
-    }
-
-    private static <T> void assertMatchesFiles(MessageCodec<T> codec, Object expected, StoredValue stored)
-            throws IOException {
-        T value = codec.recordType().cast(expected);
-        String name = stored.fileName();
-        int version = stored.version();
-        try (WirecordSerde<T> serde = WirecordSerde.of(codec, version)) {
-            assertEquals(value, serde.deserializer().deserialize("invoices", stored.bytes()), name);
-            assertArrayEquals(stored.bytes(), serde.serializer().serialize("invoices", value), name);
-        }
-        assertEquals(value, codec.decodeWithVersion(stored.bytes()), name);
-
-        WirecordJson<T> json = WirecordJson.of(codec);
-        assertEquals(value, json.fromJson(stored.text(".json"), version), name);
-        assertEquals(value, json.fromJson(stored.text(".names.json"), version), name);
-        assertEquals(stored.text(".json"), json.toJson(value, version), name);
-        assertEquals(stored.text(".names.json"), json.withEnumNames().toJson(value, version), name);
     }
 
     private static StructSchema importedSchema(String message) throws Exception {
         try (URLClassLoader loader = loader(importedClasses)) {
             return importedCodec(loader, message).schema().body();
         }
-    }
-
-    private static MessageCodec<?> importedCodec(ClassLoader loader, String message) throws ClassNotFoundException {
-        return CodecRegistry.load(loader).codec(loader.loadClass("org.example.imported." + message));
     }
 
     private static FieldSchema field(StructSchema parent, String name) {
@@ -227,29 +195,5 @@ class ReleasedTypesTest {
     private static StructSchema struct(StructSchema parent, String name) {
         FieldType type = field(parent, name).type();
         return (StructSchema) (type instanceof ArrayType array ? array.element() : type);
-    }
-
-    private static URLClassLoader loader(Path classes) throws IOException {
-        return new URLClassLoader(new URL[] {classes.toUri().toURL()}, ReleasedTypesTest.class.getClassLoader());
-    }
-
-    /** The files of one value in {@code released/types/values}. */
-    private record StoredValue(String name, String message, int version) {
-
-        String fileName() {
-            return name + "-v" + version;
-        }
-
-        byte[] bytes() throws IOException {
-            return Files.readAllBytes(file(".bin"));
-        }
-
-        String text(String extension) throws IOException {
-            return Files.readString(file(extension)).strip();
-        }
-
-        private Path file(String extension) {
-            return TYPES.resolve("values").resolve(fileName() + extension);
-        }
     }
 }
