@@ -68,6 +68,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-streaming-java</artifactId>
+      <version>${flink.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>tools.profiler</groupId>
+          <artifactId>async-profiler</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-json</artifactId>
       <scope>test</scope>
