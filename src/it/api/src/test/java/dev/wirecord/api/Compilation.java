@@ -57,6 +57,8 @@ final class Compilation {
         Path classes = Files.createDirectories(project.resolve(CLASSES));
         List<String> options = new ArrayList<>(
                 List.of("--release", "17", "-Xlint:all,-processing", "-Werror", "-d", classes.toString()));
+        // Since JDK 23, javac does not search the class path for processors.
+        options.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
         options.addAll(List.of(processorOptions));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
