@@ -77,7 +77,8 @@ class ReleasedSerializedFormsTest {
 
         assertEquals(
                 ByteBuffer.allocate(1000), firstRecord((Records) values.get(0)).value());
-        assertThrows(KafkaCodecException.class, () -> firstRecord((Records) values.get(1)));
+        var error = assertThrows(KafkaCodecException.class, () -> firstRecord((Records) values.get(1)));
+        assertTrue(String.valueOf(error.getMessage()).matches(".*\\b100\\b.*"), error.getMessage());
     }
 
     @Test
