@@ -48,10 +48,21 @@ import java.util.Optional;
 public final class ErrorResponses {
 
     private final CodecRegistry registry;
+    private final boolean limitsSize;
 
     /** Creates a factory for the requests and responses of a registry. */
     public ErrorResponses(CodecRegistry registry) {
-        this.registry = Objects.requireNonNull(registry, "registry");
+        this(Objects.requireNonNull(registry, "registry"), true);
+    }
+
+    private ErrorResponses(CodecRegistry registry, boolean limitsSize) {
+        this.registry = registry;
+        this.limitsSize = limitsSize;
+    }
+
+    /** Returns a factory whose {@link #createFrame} creates responses of any size. */
+    public ErrorResponses withoutSizeLimit() {
+        return new ErrorResponses(registry, false);
     }
 
     /**
@@ -110,7 +121,8 @@ public final class ErrorResponses {
         try {
             FrameCursor in = plan.openFrame(request);
             plan.body().skip(in.at(in.position()));
-            if (isAcksZero(plan, in) || !ErrorWriter.limited(in).write(template, in.position(), error.code(), out)) {
+            ErrorWriter writer = limitsSize ? ErrorWriter.limited(in) : ErrorWriter.unlimited(in);
+            if (isAcksZero(plan, in) || !writer.write(template, in.position(), error.code(), out)) {
                 return Optional.empty();
             }
         } catch (MalformedMessageException e) {

@@ -56,7 +56,7 @@ public final class PartialRejection {
     }
 
     /**
-     * Applies a policy to a request.
+     * Applies a policy to a request. The errors can be many times as large as the request; see {@link #ofLimited}.
      *
      * @param policy returns the error for an entity, or NONE to allow it
      * @return empty if the request can be forwarded as it is
@@ -64,6 +64,20 @@ public final class PartialRejection {
      */
     public static Optional<PartialRejection> of(
             CodecRegistry registry, ByteBuffer request, Function<Entity, KafkaError> policy) {
+        return create(registry, request, policy, false);
+    }
+
+    /**
+     * Applies a policy to the request of an untrusted client, as {@link #of} does. If the errors would be {@linkplain
+     * ErrorResponses#createFrame too large}, the result has neither a remaining request nor a response.
+     */
+    public static Optional<PartialRejection> ofLimited(
+            CodecRegistry registry, ByteBuffer request, Function<Entity, KafkaError> policy) {
+        return create(registry, request, policy, true);
+    }
+
+    private static Optional<PartialRejection> create(
+            CodecRegistry registry, ByteBuffer request, Function<Entity, KafkaError> policy, boolean limitsSize) {
         ByteBuffer frame = request.slice();
         RequestId id = RequestId.peek(frame);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
@@ -84,26 +98,30 @@ public final class PartialRejection {
         }
         try {
             // Without the bytes after the body, which brokers ignore.
-            return Optional.of(split(registry, frame, new FrameCursor(frame.slice(0, end)).at(start), denials));
+            return Optional.of(
+                    split(registry, frame, new FrameCursor(frame.slice(0, end)).at(start), denials, limitsSize));
         } catch (ErrorWriter.TooLargeException e) {
             return Optional.of(new PartialRejection(null, null));
         }
     }
 
-    private static PartialRejection split(CodecRegistry registry, ByteBuffer frame, FrameCursor body, Denials denials) {
+    private static PartialRejection split(
+            CodecRegistry registry, ByteBuffer frame, FrameCursor body, Denials denials, boolean limitsSize) {
         RequestId id = RequestId.peek(frame);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
         MessagePlan response = MessagePlan.of(registry.response(id.apiKey()), id.apiVersion());
         SplitPlan arrays = SplitPlan.of(plan, response);
-        RequestSplitter splitter = new RequestSplitter(body, denials);
+        RequestSplitter splitter = new RequestSplitter(body, denials, limitsSize);
+        ErrorResponses errors =
+                limitsSize ? new ErrorResponses(registry) : new ErrorResponses(registry).withoutSizeLimit();
         KafkaError error = splitter.errorOf(arrays, body.position(), body.position() + body.remaining());
         if (error != null) {
-            return whole(registry, frame, error);
+            return whole(errors, frame, error);
         }
         FrameCursor epoch = id.apiKey() == ApiKeys.FETCH ? field(plan, body, SESSION_EPOCH) : null;
         // In a session the client would never name the rejected partitions again, and the broker never return them.
         if (epoch != null && epoch.readInt32() > 0) {
-            return whole(registry, frame, KafkaError.INVALID_FETCH_SESSION_EPOCH);
+            return whole(errors, frame, KafkaError.INVALID_FETCH_SESSION_EPOCH);
         }
         SplitStruct split = splitter.split(arrays, body.position());
         if (epoch != null) {
@@ -119,7 +137,7 @@ public final class PartialRejection {
         if (id.apiKey() == ApiKeys.ADD_PARTITIONS_TO_TXN && id.apiVersion() <= LAST_PRODUCER_VERSION) {
             // After any error a producer assumes that nothing was added, and would never end the transaction.
             Optional<ByteBuffer> others =
-                    whole(registry, request, KafkaError.OPERATION_NOT_ATTEMPTED).response();
+                    whole(errors, request, KafkaError.OPERATION_NOT_ATTEMPTED).response();
             return new PartialRejection(
                     null, others.map(merger::merge).orElseGet(() -> merger.errorsOnly(id.correlationId())));
         }
@@ -130,9 +148,8 @@ public final class PartialRejection {
         return plan.body().find(body, body.position(), plan.body().field(name));
     }
 
-    private static PartialRejection whole(CodecRegistry registry, ByteBuffer frame, KafkaError error) {
-        return new PartialRejection(
-                null, new ErrorResponses(registry).createFrame(frame, error).orElse(null));
+    private static PartialRejection whole(ErrorResponses errors, ByteBuffer frame, KafkaError error) {
+        return new PartialRejection(null, errors.createFrame(frame, error).orElse(null));
     }
 
     /** Returns the request without the rejected elements; empty if nothing is left to forward. */
@@ -144,7 +161,7 @@ public final class PartialRejection {
      * Returns the response for the client if there is no {@linkplain #remainingRequest remaining request}.
      *
      * @return empty if there is a remaining request, or if no response can carry the error, as with {@code acks=0}, or
-     *     the errors are {@linkplain ErrorResponses#createFrame too large}. Close the connection in those cases
+     *     the errors exceed the limit of {@link #ofLimited}. Close the connection in those cases
      */
     public Optional<ByteBuffer> response() {
         return Optional.ofNullable(localResponse).map(ByteBuffer::duplicate);

@@ -27,10 +27,10 @@ final class RequestSplitter {
     private final ByteWriter errors = new ByteWriter();
     private final ByteWriter key = new ByteWriter(0);
 
-    RequestSplitter(FrameCursor frame, Denials denials) {
+    RequestSplitter(FrameCursor frame, Denials denials, boolean limitsSize) {
         this.frame = frame;
         this.denials = denials;
-        this.writer = ErrorWriter.limited(frame);
+        this.writer = limitsSize ? ErrorWriter.limited(frame) : ErrorWriter.unlimited(frame);
     }
 
     /** Returns the changes that turn the request into the remaining request. */

@@ -38,7 +38,7 @@ public final class ErrorWriter {
         return new ErrorWriter(request, (long) request.position() + request.remaining() + MAX_GROWTH);
     }
 
-    /** Creates a writer for a request that the caller already has as a record. */
+    /** Creates a writer without a memory budget. */
     public static ErrorWriter unlimited(FrameCursor request) {
         return new ErrorWriter(request, Long.MAX_VALUE);
     }

@@ -379,6 +379,15 @@ public final class MockBrokerBuilder {
         return this;
     }
 
+    /**
+     * Sets whether the memory limits of the filter chain apply to custom APIs too; false by default. See {@link
+     * dev.wirecord.net.filter.FilterChain#withCustomApiLimits}.
+     */
+    public MockBrokerBuilder customApiLimits(boolean enabled) {
+        pipeline = pipeline.withCustomApiLimits(enabled);
+        return this;
+    }
+
     /** Adds a listener that gets the metrics of each finished request. It must be thread-safe, and its connection waits for it. */
     public MockBrokerBuilder metrics(Consumer<? super RequestMetrics> listener) {
         pipeline = pipeline.withMetrics(listener);

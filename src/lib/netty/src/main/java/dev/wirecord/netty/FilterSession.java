@@ -221,27 +221,30 @@ final class FilterSession {
         }
         FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
         call.retain();
-        limits.hold(call.usage());
         var unused = filtered.response().thenAccept(response -> tasks.submit(() -> complete(call, filtered, response)));
         unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> previousForwarded = true));
         unused = filtered.released().thenRun(() -> {
             call.release();
-            drop(call);
+            dropHold(() -> limits.dropFilters(call.usage()));
         });
     }
 
     /** Ends one hold on a call. It takes a task only if something may be waiting for that, as it is on the hot path. */
-    private void drop(ClientCall call) {
+    private void dropHold(Runnable drop) {
         if (ctx.executor().inEventLoop() && waiting.isEmpty() && limits.hasRoomToFilterResponses()) {
-            limits.drop(call.usage());
+            drop.run();
         } else {
-            tasks.submit(() -> limits.drop(call.usage()));
+            tasks.submit(drop);
         }
     }
 
     private void complete(ClientCall call, FilterCall filtered, Response response) {
         call.complete(response, filtered.outcome());
         limits.filtered(call.usage(), FrameBuffers.length(response.buffers()));
+        if (filtered.outcome() == RequestMetrics.Outcome.TIMED_OUT) {
+            // The filter's stage may never complete, and must not block the client's retry.
+            limits.dropFilters(call.usage());
+        }
         if (response.closesConnection()) {
             discardInput();
         }
@@ -292,7 +295,7 @@ final class FilterSession {
             report(() -> written.isSuccess() ? call.completed(size) : call.aborted());
             call.release();
             // Not before, because even a short response can be a view of a long one.
-            drop(call);
+            dropHold(() -> limits.drop(call.usage()));
             if (!written.isSuccess()) {
                 closeNow();
             }

@@ -1,11 +1,15 @@
 package dev.wirecord.netty;
 
 import dev.wirecord.net.internal.limits.ResponseSizes;
+import java.util.function.IntPredicate;
 
 /**
  * Counts the calls of a connection that are in flight, and their bytes. A call is in flight while anything holds it: its
  * unwritten response, a forwarded frame that has not been released, which is what limits requests with acks=0, or a filter
- * that is still running.
+ * that is still running and has not timed out.
+ *
+ * <p>For an API that the chain does not limit, only the frames from the client and the broker count, and filters hold nothing.
+ * Its response may depend on a later request, so any further back pressure could deadlock the connection.
  */
 final class InFlightLimits {
 
@@ -17,7 +21,8 @@ final class InFlightLimits {
 
     /** What has been counted for one call. */
     static final class Usage {
-        private final boolean canBeLarge;
+        private final int apiKey;
+        private boolean isHeldByFilters;
         private int holds;
         private long bytes;
         private long requestBytes;
@@ -26,7 +31,7 @@ final class InFlightLimits {
         private long addedBytes;
 
         Usage(int apiKey, int requestBytes) {
-            this.canBeLarge = ResponseSizes.canBeLarge(apiKey);
+            this.apiKey = apiKey;
             this.bytes = requestBytes;
             this.requestBytes = requestBytes;
         }
@@ -34,6 +39,7 @@ final class InFlightLimits {
 
     private final int maxRequests;
     private final long maxBytes;
+    private final IntPredicate isLimited;
 
     private int requests;
     private long bytes;
@@ -47,14 +53,19 @@ final class InFlightLimits {
     /** The part of the bytes that filters have added to responses. */
     private long addedBytes;
 
-    InFlightLimits(int maxRequests, long maxBytes) {
+    InFlightLimits(int maxRequests, long maxBytes, IntPredicate isLimited) {
         this.maxRequests = maxRequests;
         this.maxBytes = maxBytes;
+        this.isLimited = isLimited;
     }
 
     /** Returns whether a call may start, whatever its size: a frame above the limit must not wait forever. */
     boolean hasRoomFor(Usage call) {
-        return requests < maxRequests && bytes + (call.canBeLarge ? reservedBytes : 0) < maxBytes;
+        return requests < maxRequests && bytes + (reserves(call) ? reservedBytes : 0) < maxBytes;
+    }
+
+    private boolean reserves(Usage call) {
+        return ResponseSizes.canBeLarge(call.apiKey) && isLimited.test(call.apiKey);
     }
 
     /** Returns whether the filters may get responses that cannot be written yet, which they might enlarge. */
@@ -62,20 +73,22 @@ final class InFlightLimits {
         return addedBytes < maxBytes;
     }
 
-    /** Counts a call, and holds it once. */
+    /** Counts a call, and holds it once for its response, and once until {@link #dropFilters}. */
     void start(Usage call) {
-        call.holds = 1;
-        requests++;
-        bytes += call.bytes;
-        reservedBytes += call.canBeLarge ? DEFAULT_BYTES : 0;
+        hold(call);
+        if (isLimited.test(call.apiKey)) {
+            call.isHeldByFilters = true;
+            hold(call);
+        }
+        reservedBytes += reserves(call) ? DEFAULT_BYTES : 0;
     }
 
     /** Counts a request that leaves the filters, as far as they have enlarged it. Encrypted records no longer compress. */
     void forwarded(Usage call, int size) {
-        long growth = Math.max(0, size - call.requestBytes);
-        call.requestBytes += growth;
-        call.bytes += growth;
-        bytes += growth;
+        if (size > call.requestBytes && isLimited.test(call.apiKey)) {
+            add(call, size - call.requestBytes);
+            call.requestBytes = size;
+        }
     }
 
     /**
@@ -84,7 +97,10 @@ final class InFlightLimits {
      * @throws IllegalStateException if such responses were expected to be small, and so many are not that they exceed the limit
      */
     void received(Usage call, int apiKey, int size) {
-        if (size > SMALL_RESPONSE_BYTES && !ResponseSizes.canBeLarge(apiKey)) {
+        if (size > SMALL_RESPONSE_BYTES
+                && !ResponseSizes.canBeLarge(apiKey)
+                && isLimited.test(apiKey)
+                && call.isHeldByFilters) {
             // Their requests have been forwarded, so no back pressure is left.
             if (oversizedBytes >= Math.max(maxBytes, DEFAULT_BYTES)) {
                 throw new IllegalStateException("unusually large responses to pipelined requests of API key " + apiKey
@@ -94,30 +110,52 @@ final class InFlightLimits {
             oversizedBytes += size;
         }
         call.receivedBytes += size;
-        call.bytes += size;
-        bytes += size;
+        add(call, size);
     }
 
     /** Counts the response that leaves the filters, as far as it is larger than what they got. */
     void filtered(Usage call, int size) {
-        reservedBytes -= call.canBeLarge ? DEFAULT_BYTES : 0;
+        if (!isLimited.test(call.apiKey)) {
+            return;
+        }
+        reservedBytes -= reserves(call) ? DEFAULT_BYTES : 0;
         call.addedBytes = Math.max(0, size - call.receivedBytes);
-        call.bytes += call.addedBytes;
         addedBytes += call.addedBytes;
-        bytes += call.addedBytes;
+        add(call, call.addedBytes);
     }
 
-    /** Adds a hold to a call that has one. */
+    private void add(Usage call, long size) {
+        call.bytes += size;
+        // A filter's own request can outlive the call.
+        if (call.holds > 0) {
+            bytes += size;
+        }
+    }
+
     void hold(Usage call) {
-        call.holds++;
+        if (call.holds++ == 0) {
+            count(call, 1);
+        }
+    }
+
+    /** Ends the filters' hold on a call, if they still have one. */
+    void dropFilters(Usage call) {
+        if (call.isHeldByFilters) {
+            call.isHeldByFilters = false;
+            drop(call);
+        }
     }
 
     void drop(Usage call) {
         if (--call.holds == 0) {
-            requests--;
-            bytes -= call.bytes;
-            oversizedBytes -= call.oversizedBytes;
-            addedBytes -= call.addedBytes;
+            count(call, -1);
         }
+    }
+
+    private void count(Usage call, int sign) {
+        requests += sign;
+        bytes += sign * call.bytes;
+        oversizedBytes += sign * call.oversizedBytes;
+        addedBytes += sign * call.addedBytes;
     }
 }

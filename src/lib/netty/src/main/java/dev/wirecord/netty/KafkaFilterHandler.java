@@ -64,7 +64,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
     private KafkaFilterHandler(Builder builder) {
         this.chain = builder.chain;
         this.brokerId = builder.brokerId;
-        this.limits = new InFlightLimits(builder.maxInFlightRequests, builder.maxInFlightBytes);
+        this.limits = new InFlightLimits(builder.maxInFlightRequests, builder.maxInFlightBytes, chain::isLimited);
         this.listener = builder.listener;
     }
 
@@ -248,7 +248,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
          *
          * <p>A request whose response can be large, such as Fetch or Metadata, also reserves 8 MiB until that response has
          * left the filters. The reservation delays only other such requests, so by default these run one at a time, as they
-         * do on a broker.
+         * do on a broker. Custom APIs reserve nothing, unless the chain {@linkplain FilterChain#withCustomApiLimits limits} them.
          *
          * @throws IllegalArgumentException if the size is not positive
          */

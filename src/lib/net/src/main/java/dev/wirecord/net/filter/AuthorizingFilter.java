@@ -32,22 +32,27 @@ final class AuthorizingFilter implements Filter {
 
     @Override
     public CompletionStage<Response> filter(Request received, FilterContext context, Next next) {
-        Request request = received.apiKey() == ApiKeys.SHARE_FETCH
+        Request request = received.isKafkaApi(ApiKeys.SHARE_FETCH)
                 ? state(context).rejectedPartitions().moveInto(received)
                 : received;
         List<Entity> entities = request.entities();
         return verdicts(request, entities, true, context).thenCompose(verdicts -> {
-            Optional<PartialRejection> rejection = verdicts.allowAll(entities)
-                    ? Optional.empty()
-                    : PartialRejection.of(request.codecs().registry(), request.frame(), verdicts::of);
+            Optional<PartialRejection> rejection =
+                    verdicts.allowAll(entities) ? Optional.empty() : split(request, verdicts);
             if (rejection.isEmpty()) {
                 return forward(request, context, next);
             }
-            if (request.apiKey() == ApiKeys.SHARE_FETCH) {
+            if (request.isKafkaApi(ApiKeys.SHARE_FETCH)) {
                 state(context).rejectedPartitions().add(request, id -> !verdicts.keepsTopicId(id));
             }
             return reject(request, rejection.get(), context, next);
         });
+    }
+
+    private static Optional<PartialRejection> split(Request request, Verdicts verdicts) {
+        return request.isLimited()
+                ? PartialRejection.ofLimited(request.codecs().registry(), request.frame(), verdicts::of)
+                : PartialRejection.of(request.codecs().registry(), request.frame(), verdicts::of);
     }
 
     private static FilterState state(FilterContext context) {
@@ -104,7 +109,7 @@ final class AuthorizingFilter implements Filter {
         if (request.apiKey() == ApiKeys.FETCH && request.apiVersion() >= FIRST_FETCH_WITH_SESSION) {
             return request.error(KafkaError.INVALID_FETCH_SESSION_EPOCH);
         }
-        return request.apiKey() == ApiKeys.SHARE_FETCH
+        return request.isKafkaApi(ApiKeys.SHARE_FETCH)
                 ? request.error(KafkaError.INVALID_SHARE_SESSION_EPOCH)
                 : response.rename(verdicts);
     }
@@ -120,7 +125,7 @@ final class AuthorizingFilter implements Filter {
         }
         // Brokers authorize only the group of these. The topics are checked when they are read, and in the responses.
         boolean skipsTopics =
-                isRequest && (request.apiKey() == ApiKeys.JOIN_GROUP || request.apiKey() == ApiKeys.SYNC_GROUP);
+                isRequest && (request.isKafkaApi(ApiKeys.JOIN_GROUP) || request.apiKey() == ApiKeys.SYNC_GROUP);
         return context.topicNames(ids)
                 .handle((names, error) -> new Verdicts(
                         error == null ? names : namesAfter(FilterStep.unwrap(error), request, isRequest),

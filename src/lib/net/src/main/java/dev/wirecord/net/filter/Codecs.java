@@ -10,12 +10,13 @@ import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.limits.ThrottledLog;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * The thread-safe helpers that all connections of a chain share.
  *
- * @param headers decodes the headers of clients' requests
- * @param requestEntities walks requests, which have a lower limit than the broker's responses
+ * @param headers decodes the request headers of {@linkplain #isLimited limited} APIs
+ * @param requestEntities walks the requests of limited APIs, which have a lower limit than the broker's responses
  */
 record Codecs(
         CodecRegistry registry,
@@ -24,7 +25,9 @@ record Codecs(
         ErrorResponses errors,
         Entities requestEntities,
         Entities entities,
-        ThrottledLog log) {
+        ThrottledLog log,
+        Set<Integer> customApis,
+        boolean limitsCustomApis) {
 
     /**
      * The most elements or entities of one request that become objects. Each can take one byte in the frame and about a
@@ -36,9 +39,9 @@ record Codecs(
     private static final int MAX_HEADER_TAGS = 100;
 
     /** For the requests that the chain reads or sends itself, whatever records the user's registry has for them. */
-    static final Codecs CATALOG = of(Catalog.REGISTRY);
+    static final Codecs CATALOG = of(Catalog.REGISTRY, false);
 
-    static Codecs of(CodecRegistry registry) {
+    static Codecs of(CodecRegistry registry, boolean limitsCustomApis) {
         // Kafka's profile, so that a filter sees the values that the broker will see.
         Frames frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS).withViews();
         Frames headers = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS.withMaxTaggedFields(MAX_HEADER_TAGS))
@@ -51,7 +54,13 @@ record Codecs(
                 new ErrorResponses(registry),
                 entities.withMaxEntities(MAX_ELEMENTS),
                 entities,
-                new ThrottledLog(FilterCall.class, Duration.ofMinutes(1)));
+                new ThrottledLog(FilterCall.class, Duration.ofMinutes(1)),
+                Catalog.customApis(registry),
+                limitsCustomApis);
+    }
+
+    boolean isLimited(int apiKey) {
+        return limitsCustomApis || !customApis.contains(apiKey);
     }
 
     boolean knows(RequestId id) {

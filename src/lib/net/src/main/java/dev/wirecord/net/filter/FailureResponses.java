@@ -7,7 +7,6 @@ import dev.wirecord.kafka.ProduceResponse;
 import dev.wirecord.kafka.ProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
-import dev.wirecord.net.internal.Catalog;
 import java.util.Set;
 
 /**
@@ -42,8 +41,7 @@ final class FailureResponses {
 
     static Response afterTimeout(Request request) {
         // Nothing is known about the clients of a custom API, and an error tells them more than a closed connection.
-        boolean isCustom = Catalog.REGISTRY.api(request.apiKey()).isEmpty();
-        return isCustom || RETRIED_AFTER_TIMEOUT.contains(request.apiKey())
+        return request.isCustom() || RETRIED_AFTER_TIMEOUT.contains(request.apiKey())
                 ? request.error(KafkaError.REQUEST_TIMED_OUT)
                 : Response.disconnect();
     }
@@ -54,6 +52,9 @@ final class FailureResponses {
      * @param isForwarded whether the broker may have handled the request
      */
     static Response afterException(Request request, Throwable cause, boolean isForwarded) {
+        if (request.isCustom()) {
+            return request.error(KafkaError.UNKNOWN_SERVER_ERROR);
+        }
         if (FATAL_AFTER_ERROR.contains(request.apiKey())) {
             return Response.disconnect();
         }

@@ -25,7 +25,7 @@ final class Fetches {
     private Fetches() {}
 
     static boolean isFetch(Request request) {
-        return request.apiKey() == ApiKeys.FETCH || request.apiKey() == ApiKeys.SHARE_FETCH;
+        return request.isKafkaApi(ApiKeys.FETCH) || request.isKafkaApi(ApiKeys.SHARE_FETCH);
     }
 
     /** Returns whether a request continues a session, and therefore does not name all of its partitions. */

@@ -66,14 +66,17 @@ public final class FilterChain {
     private final List<Filter> filters;
     private final Duration timeout;
     private final Sasl sasl;
+    private final boolean limitsCustomApis;
 
     /** Loaded late, because loading fails if the class path has two records for an API, which a registry can resolve. */
     private volatile @Nullable Codecs codecs;
 
-    private FilterChain(List<Filter> filters, Duration timeout, Sasl sasl, @Nullable Codecs codecs) {
+    private FilterChain(
+            List<Filter> filters, Duration timeout, Sasl sasl, boolean limitsCustomApis, @Nullable Codecs codecs) {
         this.filters = filters;
         this.timeout = timeout;
         this.sasl = sasl;
+        this.limitsCustomApis = limitsCustomApis;
         this.codecs = codecs;
     }
 
@@ -84,7 +87,7 @@ public final class FilterChain {
 
     /** Creates a chain as {@link #of(Filter...)} does. */
     public static FilterChain of(List<? extends Filter> filters) {
-        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, null);
+        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, false, null);
     }
 
     /**
@@ -94,7 +97,11 @@ public final class FilterChain {
      */
     public FilterChain withRegistry(CodecRegistry registry) {
         return new FilterChain(
-                filters, timeout, sasl, check(Catalog.complete(Objects.requireNonNull(registry, "registry"))));
+                filters,
+                timeout,
+                sasl,
+                limitsCustomApis,
+                check(Catalog.complete(Objects.requireNonNull(registry, "registry"))));
     }
 
     /**
@@ -107,7 +114,31 @@ public final class FilterChain {
         if (newTimeout.isZero() || newTimeout.isNegative()) {
             throw new IllegalArgumentException("timeout must be positive, but was " + newTimeout);
         }
-        return new FilterChain(filters, newTimeout, sasl, codecs);
+        return new FilterChain(filters, newTimeout, sasl, limitsCustomApis, codecs);
+    }
+
+    /**
+     * Returns this chain with the memory limits of Kafka's APIs applied to custom APIs too, or not; false by default. Enable
+     * them if clients are untrusted.
+     *
+     * <p>They limit the array elements, entities and header tags of a request, and the size of its error response. The proxy
+     * and, by default, the Netty handler then also forward the custom requests of a connection one at a time, so a response must
+     * not depend on a later request.
+     */
+    public FilterChain withCustomApiLimits(boolean enabled) {
+        Codecs known = codecs;
+        return new FilterChain(
+                filters, timeout, sasl, enabled, known == null ? null : Codecs.of(known.registry(), enabled));
+    }
+
+    /**
+     * Returns whether the memory limits apply to an API. That is false only for the custom APIs in the registry of a chain
+     * without {@link #withCustomApiLimits}, whose requests a transport should forward concurrently.
+     *
+     * @throws UnknownApiException if a typed filter is for a record that the registry lacks
+     */
+    public boolean isLimited(int apiKey) {
+        return codecs().isLimited(apiKey);
     }
 
     /**
@@ -148,7 +179,7 @@ public final class FilterChain {
     }
 
     private FilterChain with(Sasl newSasl) {
-        return new FilterChain(filters, timeout, newSasl, codecs);
+        return new FilterChain(filters, timeout, newSasl, limitsCustomApis, codecs);
     }
 
     /**
@@ -157,16 +188,20 @@ public final class FilterChain {
      * @throws UnknownApiException if a typed filter is for a record that the registry lacks
      */
     public FilterConnection connect(InetSocketAddress remoteAddress) {
+        return new FilterConnection(
+                sasl.around(filters),
+                codecs(),
+                new Watchdog(TimeUnit.NANOSECONDS.convert(timeout)),
+                Objects.requireNonNull(remoteAddress, "remoteAddress"));
+    }
+
+    private Codecs codecs() {
         Codecs known = codecs;
         if (known == null) {
             known = check(CodecRegistry.load());
             codecs = known;
         }
-        return new FilterConnection(
-                sasl.around(filters),
-                known,
-                new Watchdog(TimeUnit.NANOSECONDS.convert(timeout)),
-                Objects.requireNonNull(remoteAddress, "remoteAddress"));
+        return known;
     }
 
     private Codecs check(CodecRegistry registry) {
@@ -177,6 +212,6 @@ public final class FilterChain {
                 served.check(registry);
             }
         }
-        return Codecs.of(registry);
+        return Codecs.of(registry, limitsCustomApis);
     }
 }

@@ -3,6 +3,7 @@ package dev.wirecord.net.filter;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.VersionLimits;
@@ -157,7 +158,8 @@ public final class FilterConnection implements AutoCloseable {
                             + exchange.id().apiKey() + " in version "
                             + exchange.id().apiVersion());
         } else {
-            RequestHeader header = codecs.headers().decodeRequestHeader(frame.whole());
+            Frames frames = codecs.isLimited(exchange.id().apiKey()) ? codecs.headers() : codecs.frames();
+            RequestHeader header = frames.decodeRequestHeader(frame.whole());
             call.start(new Request(codecs, header, frame, exchange.expectsResponse()));
         }
     }

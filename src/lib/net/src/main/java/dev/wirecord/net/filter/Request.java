@@ -2,6 +2,7 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
@@ -76,11 +77,12 @@ public final class Request {
     /**
      * Decodes the request record, anew on each call.
      *
-     * @throws KafkaCodecException if the request is malformed, or has more than 250,000 array elements and tagged fields
+     * @throws KafkaCodecException if the request is malformed, or is of a {@linkplain FilterChain#isLimited limited} API and has
+     *     more than 250,000 array elements and tagged fields
      */
     public Object body() {
         // An element takes at least one byte.
-        if (frame.size() > Codecs.MAX_ELEMENTS) {
+        if (frame.size() > Codecs.MAX_ELEMENTS && isLimited()) {
             requireFewElements();
         }
         // An exchange keeps secrets out of the error message.
@@ -112,24 +114,41 @@ public final class Request {
      * Lists the topics, groups and transactional ids, without decoding the request. Newer versions of Produce, Fetch and other
      * APIs have only topic ids, which {@link FilterContext#topicNames} resolves.
      *
-     * @throws UnsupportedEntityException if there are more than 250,000. If it leaves the filter, the client gets
-     *     POLICY_VIOLATION
+     * @throws UnsupportedEntityException if the request of a {@linkplain FilterChain#isLimited limited} API has more than
+     *     250,000. If it leaves the filter, the client gets POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#list(ByteBuffer)} does
      */
     public List<Entity> entities() {
-        return codecs.requestEntities().list(frame());
+        return entityWalker().list(frame());
     }
 
     /**
      * Returns this request with its entities renamed or dropped. Long records and bytes are not copied. Topic ids pass unless
      * the mapper drops them; {@link Filter#authorize} checks them by name.
      *
-     * @throws UnsupportedEntityException if the mapper rejects a pattern, or there are more than 250,000 entities. If it leaves
-     *     the filter, the client gets POLICY_VIOLATION
+     * @throws UnsupportedEntityException if the mapper rejects a pattern, or the request of a limited API has more than
+     *     250,000 entities. If it leaves the filter, the client gets POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, EntityMapper)} does
      */
     public Request rename(EntityMapper mapper) {
-        return withFrame(new FrameParts(codecs.requestEntities().rename(frame(), mapper)));
+        return withFrame(new FrameParts(entityWalker().rename(frame(), mapper)));
+    }
+
+    private Entities entityWalker() {
+        return isLimited() ? codecs.requestEntities() : codecs.entities();
+    }
+
+    boolean isLimited() {
+        return codecs.isLimited(apiKey());
+    }
+
+    boolean isCustom() {
+        return codecs.customApis().contains(apiKey());
+    }
+
+    /** Returns whether this is a request of Kafka's API with that key, and not of a custom API that reuses the key. */
+    boolean isKafkaApi(int key) {
+        return apiKey() == key && !isCustom();
     }
 
     Request withFrame(FrameParts changed) {
@@ -179,8 +198,8 @@ public final class Request {
 
     /** Creates an error response, resets a fetch session, or closes the connection if no response can carry the error. */
     Response error(KafkaError error) {
-        Response response = codecs.errors()
-                .createFrame(frame(), Fetches.errorFor(this, error))
+        ErrorResponses errors = isLimited() ? codecs.errors() : codecs.errors().withoutSizeLimit();
+        Response response = errors.createFrame(frame(), Fetches.errorFor(this, error))
                 .map(this::errorFrom)
                 .orElse(Response.disconnect());
         // This error has a version of its own, which encoding the record selects.

@@ -22,8 +22,8 @@ final class WithheldAssignment {
     private @Nullable Withheld withheld;
 
     static boolean isHeartbeat(Request request) {
-        return request.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
-                || request.apiKey() == ApiKeys.SHARE_GROUP_HEARTBEAT;
+        return request.isKafkaApi(ApiKeys.CONSUMER_GROUP_HEARTBEAT)
+                || request.isKafkaApi(ApiKeys.SHARE_GROUP_HEARTBEAT);
     }
 
     /** Notes a response before topics are dropped from it. */

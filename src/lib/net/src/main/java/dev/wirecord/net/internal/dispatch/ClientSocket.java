@@ -239,13 +239,18 @@ public final class ClientSocket {
 
     /**
      * Waits until a proxy may forward a request. With filters, its responses are read whether or not the client reads, so only
-     * one that {@linkplain ResponseSizes#canBeLarge can be large} may be outstanding.
+     * one that {@linkplain ResponseSizes#canBeLarge can be large} may be outstanding among the APIs that the chain limits.
      */
     public void awaitRoomForResponse(PipelineRequest request) {
-        if (dispatcher.filters().isPresent()
-                && ResponseSizes.canBeLarge(request.id().apiKey())) {
-            queue.awaitEarlierLargeResponses(request);
+        if (isSerialized(request)) {
+            queue.awaitEarlierResponses(request, this::isSerialized);
         }
+    }
+
+    private boolean isSerialized(PipelineRequest request) {
+        int apiKey = request.id().apiKey();
+        return ResponseSizes.canBeLarge(apiKey)
+                && dispatcher.filters().filter(chain -> chain.isLimited(apiKey)).isPresent();
     }
 
     /** Waits until the response to a request has been written, and returns false if no more responses are sent. */

@@ -24,20 +24,26 @@ public record PipelineConfig(
         @Nullable Duration filterTimeout,
         List<Consumer<? super RequestMetrics>> metrics,
         boolean keepsHistory,
+        boolean limitsCustomApis,
         @Nullable UnaryOperator<FilterChain> sasl) {
 
-    public static final PipelineConfig DEFAULT = new PipelineConfig(List.of(), null, List.of(), true, null);
+    public static final PipelineConfig DEFAULT = new PipelineConfig(List.of(), null, List.of(), true, false, null);
 
     public PipelineConfig withFilter(Filter filter) {
         return new PipelineConfig(
-                append(filters, Objects.requireNonNull(filter, "filter")), filterTimeout, metrics, keepsHistory, sasl);
+                append(filters, Objects.requireNonNull(filter, "filter")),
+                filterTimeout,
+                metrics,
+                keepsHistory,
+                limitsCustomApis,
+                sasl);
     }
 
     public PipelineConfig withFilterTimeout(Duration timeout) {
         if (timeout.isZero() || timeout.isNegative()) {
             throw new IllegalArgumentException("filterTimeout must be positive, but was " + timeout);
         }
-        return new PipelineConfig(filters, timeout, metrics, keepsHistory, sasl);
+        return new PipelineConfig(filters, timeout, metrics, keepsHistory, limitsCustomApis, sasl);
     }
 
     public PipelineConfig withMetrics(Consumer<? super RequestMetrics> listener) {
@@ -46,15 +52,20 @@ public record PipelineConfig(
                 filterTimeout,
                 append(metrics, Objects.requireNonNull(listener, "listener")),
                 keepsHistory,
+                limitsCustomApis,
                 sasl);
     }
 
     public PipelineConfig withHistory(boolean keeps) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keeps, sasl);
+        return new PipelineConfig(filters, filterTimeout, metrics, keeps, limitsCustomApis, sasl);
+    }
+
+    public PipelineConfig withCustomApiLimits(boolean enabled) {
+        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, enabled, sasl);
     }
 
     public PipelineConfig withSasl(UnaryOperator<FilterChain> authentication) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, authentication);
+        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, authentication);
     }
 
     /** Creates the filter chain, or returns empty if requests need none. */
@@ -62,7 +73,8 @@ public record PipelineConfig(
         if (filters.isEmpty() && sasl == null) {
             return Optional.empty();
         }
-        FilterChain chain = FilterChain.of(filters).withRegistry(registry);
+        FilterChain chain =
+                FilterChain.of(filters).withCustomApiLimits(limitsCustomApis).withRegistry(registry);
         chain = filterTimeout == null ? chain : chain.withTimeout(filterTimeout);
         return Optional.of(sasl == null ? chain : sasl.apply(chain));
     }

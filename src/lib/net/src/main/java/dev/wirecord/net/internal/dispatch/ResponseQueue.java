@@ -1,12 +1,12 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.net.internal.Monitors;
-import dev.wirecord.net.internal.limits.ResponseSizes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,14 +137,12 @@ final class ResponseQueue {
                 && !isDiscarding;
     }
 
-    /** Waits until no earlier request has an unsent response that can be large, or no more responses are sent. */
-    synchronized void awaitEarlierLargeResponses(PipelineRequest request) {
+    /** Waits until no earlier request that matches has an unsent response, or no more responses are sent. */
+    synchronized void awaitEarlierResponses(PipelineRequest request, Predicate<PipelineRequest> matches) {
         Monitors.await(
                 this,
                 () -> isDiscarding
-                        || due.keySet().stream()
-                                .noneMatch(other -> !other.equals(request)
-                                        && ResponseSizes.canBeLarge(other.id().apiKey())),
+                        || due.keySet().stream().noneMatch(other -> !other.equals(request) && matches.test(other)),
                 Long.MAX_VALUE);
     }
 

@@ -1,0 +1,110 @@
+package dev.wirecord.net.filter;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.Output;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** A custom protocol may use the API keys of Kafka's. */
+class ReusedApiKeyTest {
+
+    private interface Message {
+        short errorCode();
+    }
+
+    private record Ping(short errorCode) implements Message {}
+
+    private record Pong(short errorCode) implements Message {}
+
+    @Test
+    void aForksRequestIsLimitedButACustomOneIsNot() {
+        assertTrue(FilterChain.of().withRegistry(registry("Metadata")).isLimited(ApiKeys.METADATA));
+        assertFalse(FilterChain.of().withRegistry(registry("Ping")).isLimited(ApiKeys.METADATA));
+    }
+
+    @Test
+    void anExceptionGetsAnErrorResponse() throws Exception {
+        Filter failing = (request, context, next) -> CompletableFuture.failedFuture(new IllegalStateException("bug"));
+
+        assertEquals(new Pong(KafkaError.UNKNOWN_SERVER_ERROR.code()), ping(FilterChain.of(failing)));
+    }
+
+    @Test
+    void aTimeoutGetsAnErrorResponse() throws Exception {
+        FilterChain stuck = FilterChain.of((request, context, next) -> new CompletableFuture<>())
+                .withTimeout(Duration.ofMillis(10));
+
+        assertEquals(new Pong(KafkaError.REQUEST_TIMED_OUT.code()), ping(stuck));
+    }
+
+    private static Object ping(FilterChain chain) throws Exception {
+        CodecRegistry registry = registry("Ping");
+        byte[] frame = new Frames(registry)
+                .encodeRequest(new RequestHeader(ApiKeys.METADATA, 0, 1, "app"), new Ping((short) 0));
+        try (FilterConnection connection =
+                chain.withRegistry(registry).connect(InetSocketAddress.createUnresolved("client", 1))) {
+            return connection
+                    .handle(ByteBuffer.wrap(frame), request -> completedFuture(request.respond(new Pong((short) 0))))
+                    .response()
+                    .toCompletableFuture()
+                    .get(30, SECONDS)
+                    .body();
+        }
+    }
+
+    private static CodecRegistry registry(String api) {
+        return CodecRegistry.of(
+                new Codec<>(Ping.class, api + "Request", MessageType.REQUEST, Ping::new),
+                new Codec<>(Pong.class, api + "Response", MessageType.RESPONSE, Pong::new));
+    }
+
+    /** Not generated, because a second provider for one of Kafka's keys would fail every {@link CodecRegistry#load()}. */
+    private static final class Codec<T extends Message> extends MessageCodec<T> {
+
+        private final Function<Short, T> constructor;
+
+        Codec(Class<T> record, String name, MessageType type, Function<Short, T> constructor) {
+            super(record, name, type, ApiKeys.METADATA, Versions.range(0, 0), Versions.NONE);
+            this.constructor = constructor;
+        }
+
+        @Override
+        protected MessageSchema createSchema() {
+            StructSchema body = StructSchema.of(name(), FieldSchema.of("ErrorCode", ScalarType.INT16));
+            return new MessageSchema(name(), type(), apiKey(), versions(), Versions.NONE, List.of(), false, body, "");
+        }
+
+        @Override
+        protected T readMessage(Input in, int version) {
+            return constructor.apply(in.readInt16());
+        }
+
+        @Override
+        protected int writeMessage(Output out, int at, T message, int version) {
+            return out.putInt16(at, message.errorCode());
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package dev.wirecord.netty;
+
+import static java.util.Collections.nCopies;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.EntityType;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.KafkaProxy;
+import dev.wirecord.net.KafkaServer;
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.ScriptedBroker;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.Response;
+import dev.wirecord.type.TaggedField;
+import dev.wirecord.type.TaggedFields;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Custom APIs have the memory limits of Kafka's APIs only if those are enabled, on every transport. */
+class CustomApiLimitsTest extends SocketFixture {
+
+    @KafkaMessage(apiKey = 10_001, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    public record PollRequest(String queue) implements KafkaRequest<PollResponse> {}
+
+    @KafkaMessage(apiKey = 10_001, type = MessageType.RESPONSE, versions = "0", flexible = "0+")
+    public record PollResponse(String job) {}
+
+    @KafkaMessage(apiKey = 10_002, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    public record OfferRequest(List<Integer> numbers) implements KafkaRequest<OfferResponse> {}
+
+    @KafkaMessage(apiKey = 10_002, type = MessageType.RESPONSE, versions = "0", flexible = "0+")
+    public record OfferResponse(int count) {}
+
+    @KafkaMessage(apiKey = 10_003, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    public record AuditRequest(List<Topic> topics) implements KafkaRequest<AuditResponse> {
+        public record Topic(
+                @KafkaField(entityType = EntityType.TOPIC_NAME)
+                String name) {}
+    }
+
+    @KafkaMessage(apiKey = 10_003, type = MessageType.RESPONSE, versions = "0", flexible = "0+")
+    public record AuditResponse(List<Result> topics) {
+        public record Result(
+                String name,
+                short errorCode,
+
+                @KafkaField(defaultValue = NOTE + NOTE + NOTE + NOTE)
+                String note) {}
+    }
+
+    enum Transport {
+        SERVER,
+        MOCK,
+        PROXY,
+        RELAY
+    }
+
+    private static final String NOTE = "A long default makes each error far larger than its request element. ";
+    private static final Filter TYPED = Filter.of(OfferRequest.class, (request, context, next) -> next.apply(request));
+    private static final OfferRequest LONG_LIST = new OfferRequest(nCopies(300_000, 1));
+    private static final AuditRequest LARGE_ERRORS = audit(35_000);
+    private static final RequestHeader AUDIT_HEADER = new RequestHeader(10_003, 0, 1, "test");
+
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final CompletableFuture<PollResponse> job = new CompletableFuture<>();
+
+    @AfterEach
+    void closeResources() throws Exception {
+        for (AutoCloseable resource : resources) {
+            resource.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLaterRequestCompletesALongPoll(Transport transport) throws Exception {
+        KafkaConnection client = withDefaults(transport);
+
+        var poll = client.send(new PollRequest("jobs"));
+        var offer = client.send(new OfferRequest(List.of(7)));
+
+        assertEquals("job 7", get(poll).job());
+        assertEquals(1, get(offer).count());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLongListPassesATypedFilter(Transport transport) throws Exception {
+        assertEquals(300_000, get(withDefaults(transport).send(LONG_LIST)).count());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withLimitsALongListClosesTheConnection(Transport transport) throws Exception {
+        KafkaConnection client = withLimits(transport, TYPED);
+        assertEquals(1, get(client.send(new OfferRequest(List.of(7)))).count());
+
+        var failure = assertThrows(ExecutionException.class, () -> get(client.send(LONG_LIST)));
+
+        assertInstanceOf(IOException.class, failure.getCause());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PROXY", "RELAY"})
+    void withLimitsRequestsAreForwardedOneAtATime(Transport transport) throws Exception {
+        AtomicInteger inFlight = new AtomicInteger();
+        AtomicInteger maxInFlight = new AtomicInteger();
+        KafkaConnection client = withLimits(transport, (request, context, next) -> {
+            maxInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
+            return next.send(request).whenComplete((response, error) -> inFlight.decrementAndGet());
+        });
+
+        var polls = IntStream.range(0, 20)
+                .mapToObj(i -> client.send(new PollRequest("jobs")))
+                .toList();
+        job.complete(new PollResponse("done"));
+
+        assertEquals("done", get(polls.get(19)).job());
+        assertEquals(1, maxInFlight.get());
+    }
+
+    @Test
+    void theEntityLimitIsOptIn() throws Exception {
+        AtomicInteger entities = new AtomicInteger();
+        Filter rename = (request, context, next) -> {
+            entities.set(request.entities().size());
+            return next.send(request.rename((type, name) -> name));
+        };
+
+        passesOnlyWithoutLimits(rename, AUDIT_HEADER, audit(250_001));
+
+        assertEquals(250_001, entities.get());
+    }
+
+    @Test
+    void theHeaderTagLimitIsOptIn() throws Exception {
+        TaggedFields tags = TaggedFields.of(
+                IntStream.range(0, 101).mapToObj(tag -> TaggedField.of(tag)).toArray(TaggedField[]::new));
+        RequestHeader header = new RequestHeader((short) 10_003, (short) 0, 1, "test", tags);
+
+        assertEquals(List.of(), passesOnlyWithoutLimits(TYPED, header, audit(1)).topics());
+    }
+
+    @Test
+    void theErrorSizeLimitIsOptIn() throws Exception {
+        Filter reject = (request, context, next) -> context.reject(KafkaError.POLICY_VIOLATION);
+        Filter deny = Filter.authorize((type, name, context) -> KafkaError.POLICY_VIOLATION);
+
+        assertAllRejected(passesOnlyWithoutLimits(reject, AUDIT_HEADER, LARGE_ERRORS));
+        assertAllRejected(passesOnlyWithoutLimits(deny, AUDIT_HEADER, LARGE_ERRORS));
+    }
+
+    @Test
+    void aRuleForOneTopicHasNoErrorSizeLimit() throws Exception {
+        KafkaServer server = track(KafkaServer.start());
+        server.on(AuditRequest.class).forTopic("t").fail(KafkaError.POLICY_VIOLATION);
+
+        assertAllRejected(get(track(KafkaConnection.open(server.address())).send(LARGE_ERRORS)));
+    }
+
+    private static void assertAllRejected(AuditResponse response) {
+        assertEquals(
+                LARGE_ERRORS.topics().size(),
+                response.topics().stream()
+                        .filter(topic -> topic.errorCode() == KafkaError.POLICY_VIOLATION.code())
+                        .count());
+    }
+
+    private static AuditRequest audit(int topics) {
+        return new AuditRequest(nCopies(topics, new AuditRequest.Topic("t")));
+    }
+
+    private static AuditResponse passesOnlyWithoutLimits(Filter filter, RequestHeader header, AuditRequest request)
+            throws Exception {
+        CodecRegistry registry = CodecRegistry.load();
+        byte[] frame = new Frames(registry).encodeRequest(header, request);
+        FilterChain chain = FilterChain.of(filter).withRegistry(registry);
+        assertTrue(handle(chain.withCustomApiLimits(true), frame).isDisconnect());
+        return (AuditResponse) handle(chain, frame).body();
+    }
+
+    private static Response handle(FilterChain chain, byte[] frame) throws Exception {
+        try (FilterConnection connection = chain.connect(InetSocketAddress.createUnresolved("client", 1))) {
+            return get(connection
+                    .handle(
+                            ByteBuffer.wrap(frame),
+                            request -> completedFuture(request.respond(new AuditResponse(List.of()))))
+                    .response()
+                    .toCompletableFuture());
+        }
+    }
+
+    private KafkaConnection withDefaults(Transport transport) throws IOException {
+        String address = switch (transport) {
+            case SERVER -> serve(KafkaServer.builder().filter(TYPED).start());
+            case MOCK -> serve(MockBroker.builder().filter(TYPED).start());
+            case PROXY ->
+                track(KafkaProxy.builder(serve(KafkaServer.start()))
+                                .filter(TYPED)
+                                .start())
+                        .address();
+            case RELAY -> relay(FilterChain.of(TYPED), serve(KafkaServer.start()));
+        };
+        return track(KafkaConnection.open(address));
+    }
+
+    private KafkaConnection withLimits(Transport transport, Filter filter) throws IOException {
+        String address = switch (transport) {
+            case SERVER ->
+                serve(KafkaServer.builder().customApiLimits(true).filter(filter).start());
+            case MOCK ->
+                serve(MockBroker.builder().customApiLimits(true).filter(filter).start());
+            case PROXY ->
+                track(KafkaProxy.builder(serve(KafkaServer.start()))
+                                .customApiLimits(true)
+                                .filter(filter)
+                                .start())
+                        .address();
+            case RELAY -> relay(FilterChain.of(filter).withCustomApiLimits(true), serve(KafkaServer.start()));
+        };
+        return track(KafkaConnection.open(address));
+    }
+
+    private String serve(ScriptedBroker server) {
+        server.on(PollRequest.class).answerLater(poll -> job);
+        server.on(OfferRequest.class).answer(offer -> {
+            job.complete(new PollResponse("job " + offer.numbers().get(0)));
+            return new OfferResponse(offer.numbers().size());
+        });
+        return track(server).address();
+    }
+
+    private <T extends AutoCloseable> T track(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private static <T> T get(Future<T> response) throws Exception {
+        return response.get(TIMEOUT_SECONDS, SECONDS);
+    }
+}
