@@ -36,7 +36,10 @@ final class FaultRun extends SweepRun
         rule.install(swept);
     }
 
-    /** Fails a test whose assertions cannot have seen the duplicates or redeliveries that the fault has caused. */
+    /**
+     * Warns about records that the test's assertions cannot have seen. They do not fail the run, because correct applications
+     * also get redeliveries and write periodic records.
+     */
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (mock().isEmpty()
@@ -48,10 +51,7 @@ final class FaultRun extends SweepRun
         long seen = activity.records();
         activity.awaitQuiet(activity.maxWait());
         if (rule.hasFired() && !hasReportedError && activity.records() > Math.max(seen, baseline.records())) {
-            throw new AssertionError(fault.name()
-                    + "\nThe test ended before the clients had reacted to the fault: afterwards, records were written or"
-                    + " delivered again. Call kafka.verify() before asserting on the application's state, so that the"
-                    + " sweep waits for the clients");
+            summary.addLateRecords(fault);
         }
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * summary, and fails if no fault fired.
  *
  * <p>When the test reads records, offsets or exchanges from the mock, or calls {@link MockBroker#verify()}, it first waits
- * until the clients have reacted to the fault.
+ * until the clients have reacted to the fault. Additional records after the test method cause a warning in the summary.
  *
  * <p>Runs are sequential and time out after 60 seconds each. {@link Execution} and {@link Timeout} on the test method
  * override that.

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The results of a sweep's runs. JUnit's store closes it after the last run, also with concurrent runs. Thread-safe. */
@@ -30,6 +31,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
     private final Plan plan;
     private final Map<Fault, Result> results = new HashMap<>();
     private final Set<Fault> fired = new HashSet<>();
+    private final Set<Fault> withLateRecords = new HashSet<>();
 
     Summary(String test, Plan plan) {
         this.test = test;
@@ -41,6 +43,11 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         if (hasFired) {
             fired.add(fault);
         }
+    }
+
+    /** Notes that records were written or delivered after the test method of a run had returned. */
+    synchronized void addLateRecords(Fault fault) {
+        withLateRecords.add(fault);
     }
 
     /**
@@ -71,10 +78,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
                                 fired.stream().map(Fault::pair).distinct().count(),
                                 plan.pairs()));
         for (Result result : Result.values()) {
-            List<String> names = plan.faults().stream()
-                    .filter(fault -> results.get(fault) == result)
-                    .map(Fault::name)
-                    .toList();
+            List<String> names = names(fault -> results.get(fault) == result);
             if (!names.isEmpty()) {
                 text.append("\n  ").append(names.size()).append(' ').append(result.description);
                 text.append(result == Result.PASSED ? "" : ": " + String.join("; ", names));
@@ -83,6 +87,16 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         if (plan.leftOut() > 0) {
             text.append("\n  ").append(plan.leftOut()).append(" left out. ").append(plan.reason());
         }
+        if (!withLateRecords.isEmpty()) {
+            text.append("\n  Warning: records were written or delivered after the test method returned: ")
+                    .append(String.join("; ", names(withLateRecords::contains)))
+                    .append("\n    The assertions may have missed a duplicate.")
+                    .append(" Call kafka.verify() before them to wait for the clients.");
+        }
         return text.toString();
+    }
+
+    private List<String> names(Predicate<Fault> filter) {
+        return plan.faults().stream().filter(filter).map(Fault::name).toList();
     }
 }

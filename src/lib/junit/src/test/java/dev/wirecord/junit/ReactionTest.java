@@ -3,6 +3,7 @@ package dev.wirecord.junit;
 import static dev.wirecord.junit.Clients.listGroups;
 import static dev.wirecord.junit.Clients.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -11,6 +12,7 @@ import dev.wirecord.junit.Sweep.Run;
 import dev.wirecord.junit.Sweep.Status;
 import dev.wirecord.kafka.JoinGroupRequest;
 import dev.wirecord.kafka.ListGroupsRequest;
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.MockBroker;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -21,8 +23,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.AfterEach;
@@ -142,12 +147,46 @@ class ReactionTest {
         }
 
         @Swept
-        void assertsTooEarly(MockBroker kafka, TestInfo run) throws InterruptedException {
+        void comparesASet(MockBroker kafka, TestInfo run) throws InterruptedException {
             // Holds back the rejoin, and with it the redelivery, until the test has ended.
             kafka.on(JoinGroupRequest.class).onCall(3).delay(Duration.ofSeconds(3));
             start(kafka, run);
             assertTrue(isHandled.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-            assertEquals(1, handled.size());
+            assertEquals(Set.of("17"), Set.copyOf(handled));
+        }
+    }
+
+    /** A service that stores an order, and writes a status record on each tick of a slow timer. */
+    static class StatusReporter {
+
+        private AutoCloseable service = () -> {};
+
+        @AfterEach
+        void stop() throws Exception {
+            service.close();
+        }
+
+        @Swept
+        void reportsItsStatus(MockBroker kafka, TestInfo run) throws InterruptedException {
+            only(run, LOST);
+            kafka.topic("status").create(1);
+            var client = producer(kafka, Map.of());
+            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+            service = () -> {
+                timer.shutdownNow();
+                client.close();
+            };
+            assertTrue(Clients.send(client, "orders", "17"));
+
+            // Where a tick falls is chance. Here one follows the test only in the run with the fault.
+            kafka.on(ProduceRequest.class).delay(Duration.ofSeconds(2));
+            Future<?> unused = timer.scheduleAtFixedRate(
+                    () -> {
+                        Future<RecordMetadata> unusedResult = client.send(new ProducerRecord<>("status", "up"));
+                    },
+                    SweptMethods.isClean(run) ? 1 : 0,
+                    1,
+                    TimeUnit.HOURS);
         }
     }
 
@@ -179,6 +218,7 @@ class ReactionTest {
                 Sweep.parallel(32),
                 selectClass(Producers.class),
                 selectClass(Consumers.class),
+                selectClass(StatusReporter.class),
                 selectClass(Readers.class));
         assertEquals(List.of(), sweep.containerFailures());
     }
@@ -214,10 +254,36 @@ class ReactionTest {
     }
 
     @Test
-    void aTestThatEndsBeforeTheRedeliveryFails() {
-        assertEquals(Set.of(FENCED), failed("assertsTooEarly"), sweep::toString);
-        Run run = sweep.method("assertsTooEarly").run(FENCED);
-        assertTrue(run.message().contains("Call kafka.verify() before asserting"), run::toString);
+    void aLateRedeliveryIsAWarning() {
+        assertPassesWithWarning("comparesASet", FENCED);
+    }
+
+    @Test
+    void aPeriodicStatusRecordIsAWarning() {
+        assertPassesWithWarning("reportsItsStatus", LOST);
+    }
+
+    @Test
+    void aTestThatWaitsGetsNoWarning() {
+        assertFalse(summary("idempotent").contains("Warning"), sweep::output);
+        assertFalse(summary("verifiesFirst").contains("Warning"), sweep::output);
+    }
+
+    private static void assertPassesWithWarning(String application, String fault) {
+        assertEquals(Set.of(), failed(application), sweep::toString);
+        assertEquals(Status.SUCCESSFUL, sweep.method(application).run(fault).status());
+        String warning = """
+                  Warning: records were written or delivered after the test method returned: %s
+                    The assertions may have missed a duplicate. Call kafka.verify() before them to wait for the clients.
+                """.formatted(fault);
+        assertTrue(summary(application).endsWith(warning), sweep::output);
+    }
+
+    private static String summary(String application) {
+        return Stream.of(sweep.output().split("Fault sweep of ", -1))
+                .filter(summary -> summary.contains("." + application + ": "))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest
