@@ -5,12 +5,14 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.wirecord.junit.FaultSweep;
+import dev.wirecord.junit.MockBrokerExtension;
 import dev.wirecord.net.MockBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -126,6 +128,13 @@ class FaultSweepTest {
         assertThat(messages(events.failed().stream()))
                 .singleElement(STRING)
                 .contains("declare a field @Autowired MockBroker kafka, and remove the MockBroker parameters");
+    }
+
+    @Test
+    @ExtendWith(MockBrokerExtension.class)
+    @SuppressWarnings("deprecation") // Spring 7 prefers JSpecify, but existing tests have this annotation
+    void aNullnessAnnotationDoesNotLeaveTheParameterToSpring(@org.springframework.lang.NonNull MockBroker kafka) {
+        assertThat(kafka.address().split(",")).hasSize(3);
     }
 
     private static List<String> failures(Class<?> sweep) {

@@ -25,6 +25,7 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     private volatile Baseline baseline = Baseline.UNKNOWN;
     private volatile Plan plan = Plan.EMPTY;
     private volatile boolean isSelected;
+    private volatile boolean isSkipped;
 
     CleanRun(String name, FaultSweep sweep) {
         super(Duration.ofMillis(sweep.quietMillis()), Baseline.UNKNOWN);
@@ -35,6 +36,11 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     /** Returns whether JUnit has scheduled this run, which it does not when only other invocations are rerun. */
     boolean isSelected() {
         return isSelected;
+    }
+
+    /** Returns whether an assumption or a condition has skipped this run. Call it after {@link #awaitPlan}. */
+    boolean isSkipped() {
+        return isSkipped;
     }
 
     /**
@@ -128,11 +134,13 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
 
     @Override
     public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
+        isSkipped = true;
         passed.complete(false);
     }
 
     @Override
     public void testDisabled(ExtensionContext context, Optional<String> reason) {
+        isSkipped = true;
         passed.complete(false);
     }
 }

@@ -156,7 +156,7 @@ final class ClientActivity {
     }
 
     /**
-     * Waits until the clients are quiet, and returns false if they are still working at the limit.
+     * Waits until the clients are quiet, and returns false if they are still working at the limit or at an interrupt.
      *
      * @param limit is extended to {@link #maxWait} after the last effect of a fault for which nobody has waited yet
      */
@@ -178,8 +178,9 @@ final class ClientActivity {
             try {
                 Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
+                // Reading the mock must work on an interrupted thread, as it does outside a sweep.
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("Interrupted while waiting for clients", e);
+                return false;
             }
         }
     }

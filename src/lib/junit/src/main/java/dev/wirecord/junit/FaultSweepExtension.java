@@ -40,7 +40,8 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
     }
 
     private static boolean hasFailed(CleanRun run, ExtensionContext context) {
-        return run.isSelected() && run.awaitPlan(context.getExecutionMode()).isEmpty();
+        // A test that selects its runs by name may skip the warm-up.
+        return run.isSelected() && run.awaitPlan(context.getExecutionMode()).isEmpty() && !run.isSkipped();
     }
 
     private static void requirePositive(String attribute, long value) {

@@ -24,6 +24,9 @@ final class SharedMocks {
 
     private static final String SPRING = "org.springframework.";
 
+    /** The package of Spring's nullness annotations, which do not request injection. */
+    private static final String SPRING_NULLNESS = SPRING + "lang.";
+
     private SharedMocks() {}
 
     /** Returns whether {@link MockBrokerExtension} injects a mock into the test or one of its lifecycle methods. */
@@ -53,7 +56,8 @@ final class SharedMocks {
                 .flatMap(annotation -> Stream.concat(
                         Stream.of(annotation),
                         Arrays.stream(annotation.annotationType().getAnnotations())))
-                .anyMatch(annotation -> annotation.annotationType().getName().startsWith(SPRING));
+                .map(annotation -> annotation.annotationType().getName())
+                .anyMatch(name -> name.startsWith(SPRING) && !name.startsWith(SPRING_NULLNESS));
     }
 
     /**

@@ -54,6 +54,16 @@ class ClientActivityTest {
     }
 
     @Test
+    void anInterruptEndsTheWaitAndStaysSet() {
+        ClientActivity activity = new ClientActivity(new BusyProbe(), Duration.ofHours(1), Baseline.UNKNOWN);
+
+        Thread.currentThread().interrupt();
+
+        assertFalse(activity.awaitQuiet(activity.maxWait()));
+        assertTrue(Thread.interrupted());
+    }
+
+    @Test
     @Timeout(60)
     void clientsThatNeverPauseEndTheWaitAtItsLimit() {
         ClientActivity activity = new ClientActivity(new BusyProbe(), Duration.ofMillis(20), Baseline.UNKNOWN);

@@ -137,6 +137,14 @@ class FaultSweepTest {
     }
 
     @Test
+    void aSkippedWarmUpDoesNotEndTheSweep() {
+        Sweep sweep = sweep("selectsRunsByName");
+
+        assertEquals(List.of(WARM_UP, FIRST), sweep.names(Status.ABORTED));
+        assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
+    }
+
+    @Test
     void aTestWithoutRequestsFails() {
         Run run = sweep("sendsNothing").run(WARM_UP);
 

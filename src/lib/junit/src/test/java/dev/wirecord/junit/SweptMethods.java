@@ -80,6 +80,12 @@ final class SweptMethods {
     }
 
     @QuickSweep
+    void selectsRunsByName(MockBroker kafka, TestInfo run) {
+        assumeTrue(Set.of(FaultSweepTest.CLEAN, FaultSweepTest.SECOND).contains(run.getDisplayName()));
+        needsSecondResponse(kafka);
+    }
+
+    @QuickSweep
     void removesAllRules(MockBroker kafka) {
         kafka.clear();
         kafka.reset();
