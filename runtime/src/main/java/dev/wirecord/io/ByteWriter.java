@@ -92,11 +92,13 @@ public final class ByteWriter extends Output {
      */
     public int begin(int room) {
         reserve(room);
+        emptyElements = 0;
         return position;
     }
 
     /** Ends a message at the index after it. */
     public void end(int at) {
+        checkEmptyElements(at);
         position = at;
     }
 
@@ -118,6 +120,7 @@ public final class ByteWriter extends Output {
 
     /** Drops everything that was written, and keeps the memory. */
     public void clear() {
+        emptyElements = 0;
         position = 0;
         if (payloads != null) {
             payloads.clear();

@@ -45,6 +45,10 @@ final class ElementSorter {
         if (count < 2) {
             return;
         }
+        if (out.emptyElements > 0) {
+            // Sorting can move such an array behind the bytes that make it readable.
+            throw out.tooManyEmptyElements();
+        }
         int first = bounds[0];
         int end = bounds[count];
         Payloads payloads = out.payloads != null && out.payloads.bytesFrom(first) > 0 ? out.payloads : null;

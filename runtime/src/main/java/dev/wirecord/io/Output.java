@@ -21,7 +21,7 @@ public abstract sealed class Output permits ByteWriter {
     /** The most bytes of UTF-8 that Kafka lets a string have, compact or not. */
     public static final int MAX_STRING_BYTES = Short.MAX_VALUE;
 
-    /** The maximum number of array elements that take no bytes. The size of a message does not bound their count. */
+    /** The maximum number of array elements that take no bytes, unless at least as many bytes follow the array. */
     public static final int MAX_EMPTY_ELEMENTS = 1000;
 
     // The JDK's own limit for arrays: some VMs keep a few words of an array for themselves.
@@ -49,6 +49,11 @@ public abstract sealed class Output permits ByteWriter {
 
     // Unsigned, as it may be more than an array can have.
     private int needed;
+
+    // The length of a long array of empty elements in the current message, or 0, and the position that the message must
+    // reach.
+    int emptyElements;
+    private long minEnd;
 
     Output(int capacity) {
         this(capacity, null, Integer.MAX_VALUE);
@@ -95,6 +100,41 @@ public abstract sealed class Output permits ByteWriter {
     /** How large the array should have been for the last attempt that found no room. */
     final long needed() {
         return Integer.toUnsignedLong(needed);
+    }
+
+    /**
+     * Registers an array with more than {@link #MAX_EMPTY_ELEMENTS} elements that take no bytes. Readers accept it only if as
+     * many bytes follow, so {@link ByteWriter#end} rejects a shorter message.
+     *
+     * @param at the index of the array's length, which is not written yet
+     */
+    public final void limitEmptyElements(int at, int count, boolean compact) {
+        int lengthSize = compact ? (Integer.SIZE - Integer.numberOfLeadingZeros(count + 1) + 6) / 7 : Integer.BYTES;
+        long end = withPayloads(at) + lengthSize + count;
+        if (emptyElements == 0 || end > minEnd) {
+            emptyElements = count;
+            minEnd = end;
+        }
+        if (looksForNulls) {
+            // The write has already failed, and is repeated to find the field.
+            throw tooManyEmptyElements();
+        }
+    }
+
+    /** Checks that a message with this end has enough bytes after its empty elements. */
+    final void checkEmptyElements(int end) {
+        if (emptyElements > 0 && withPayloads(end) < minEnd) {
+            throw tooManyEmptyElements();
+        }
+    }
+
+    final RuntimeException tooManyEmptyElements() {
+        return InvalidValueException.of(
+                "array length " + emptyElements + " exceeds the limit of " + MAX_EMPTY_ELEMENTS + " empty elements");
+    }
+
+    private long withPayloads(int at) {
+        return payloads == null ? at : (long) at + payloads.bytes();
     }
 
     /**

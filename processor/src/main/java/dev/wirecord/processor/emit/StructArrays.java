@@ -67,18 +67,12 @@ final class StructArrays {
     }
 
     /** Emits the check that rejects more elements without bytes than a reader accepts. */
-    void limitEmptyElements(StructModel struct, MethodBody body) {
+    void limitEmptyElements(StructModel struct, ArrayForm form, MethodBody body) {
         CodeBlock isTooLong = CodeBlock.of("elements.size() > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
         for (CodeBlock condition : body.branch(version -> isEmpty(struct, version) ? isTooLong : CodeBlock.of(""))
                 .conditions()) {
             body.begin("if ($L)", condition);
-            body.statement(
-                    "throw $T.of($S + elements.size() + $S + $T.MAX_EMPTY_ELEMENTS + $S)",
-                    RuntimeNames.INVALID_VALUE,
-                    "array length ",
-                    " exceeds the limit of ",
-                    RuntimeNames.OUTPUT,
-                    " empty elements");
+            body.statement("out.limitEmptyElements(at, elements.size(), $L)", form.compact());
             body.end();
         }
     }

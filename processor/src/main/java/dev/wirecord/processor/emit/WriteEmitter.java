@@ -75,7 +75,7 @@ final class WriteEmitter {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
-        arrays.limitEmptyElements(struct, body);
+        arrays.limitEmptyElements(struct, form, body);
         // The variable of the struct is the only other name in the method that a program chooses.
         String suffix = names.variable(struct).startsWith("set") ? "_" : "";
         String start = "setStart" + suffix;

@@ -5,15 +5,20 @@ import static dev.wirecord.types.Codecs.codec;
 import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.explain.ValueReader;
+import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A struct without fields takes no bytes in a version that is not flexible. */
@@ -28,6 +33,14 @@ class EmptyStructsTest {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Choices(List<Options> options) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Upload(ByteBuffer header, List<Options> options, ByteBuffer content) {}
+
+    record Group(List<Options> options, String name) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Groups(Set<Group> groups) {}
 
     @Test
     void anElementContainsOne() {
@@ -58,12 +71,43 @@ class EmptyStructsTest {
     }
 
     @Test
+    void aLongerArrayNeedsAsManyBytesAfterIt() {
+        assertBytes("000007d0" + "00".repeat(2000) + "000007d4" + "000007d0" + "00".repeat(2000), upload(2004), 0);
+        assertEquals(
+                "Upload v0, options: array length 2005 exceeds the limit of 1000 empty elements",
+                invalid(upload(2005), 0).getMessage());
+    }
+
+    @Test
+    void aGatheringWriterCountsTheBytesThatItDoesNotCopy() {
+        ByteWriter out = ByteWriter.gathering(1024);
+
+        assertThrows(InvalidValueException.class, () -> codec(Upload.class).write(out, upload(2005), 0));
+        codec(Upload.class).write(out, upload(2004), 0);
+
+        assertEquals(upload(2004), codec(Upload.class).at(0).decode(out.toByteArray()));
+    }
+
+    @Test
+    void sortingCannotMakeAnArrayUnreadable() {
+        Set<Group> groups = new LinkedHashSet<>(
+                List.of(new Group(choices(1001).options(), ""), new Group(List.of(), "x".repeat(2000))));
+
+        assertEquals(
+                "groups[0].options", invalid(new Groups(groups), 0).fieldPath().orElseThrow());
+    }
+
+    @Test
     void aTruncatedArrayIsMalformed() {
         assertEquals(
                 "options", malformed(Choices.class, 0, "000000").fieldPath().orElseThrow());
         assertEquals(
                 "options[1].priority",
                 malformed(Choices.class, 1, "00000002 00000001").fieldPath().orElseThrow());
+    }
+
+    private static Upload upload(int count) {
+        return new Upload(ByteBuffer.allocate(2000), choices(count).options(), ByteBuffer.allocate(2000));
     }
 
     private static Choices choices(int count) {
