@@ -34,6 +34,13 @@ final class ClientConfig {
             + "|ssl\\.(truststore|keystore\\.(type|key|certificate)|protocol|enabled\\.protocols|provider)"
             + "|ssl\\.(key|trust)manager|(key|value)\\.(de)?serializer)\\b");
 
+    /** Matches the Java configs and the escapes that show that a file is written in the syntax of Java properties. */
+    private static final Pattern JAVA_SYNTAX = Pattern.compile("(?m)^\\h*(sasl\\.jaas\\.config|ssl\\.truststore\\.)"
+            // A comment with "!", or a separator other than "=".
+            + "|^\\h*(!|[^#=:\\s]++\\h*+[^=\\s])"
+            // Escapes that a Windows path does not have, and the line breaks of PEM text.
+            + "|\\\\([\\\\:=#! ]|u\\p{XDigit}{4}|$)|-----\\\\[rn]");
+
     private static final Pattern COMMENT = Pattern.compile("(?md)^[ \\t]*#[^\\r\\n]*");
 
     /** Aliases in librdkafka, where the last one in the file applies. */
@@ -77,7 +84,9 @@ final class ClientConfig {
         // librdkafka skips comments in any encoding.
         byte[] uncommented =
                 hasMark ? bytes : COMMENT.matcher(text).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
-        Map<String, String> values = isLibrdkafka ? lines(decode(file, uncommented)) : properties(file, text);
+        Map<String, String> values = isLibrdkafka || isMixedWithoutEscapes(text, uncommented)
+                ? lines(decode(file, uncommented))
+                : properties(file, text);
         return new ClientConfig(file.toString(), values, isLibrdkafka, warnings);
     }
 
@@ -100,6 +109,21 @@ final class ClientConfig {
             }
         }
         return true;
+    }
+
+    /** Returns whether a file has configs of both clients, but is written as for librdkafka: in Unicode, without escapes. */
+    private static boolean isMixedWithoutEscapes(String text, byte[] uncommented) {
+        if (!LIBRDKAFKA.matcher(text).find()
+                || !JAVA_ONLY.matcher(text).find()
+                || JAVA_SYNTAX.matcher(text).find()) {
+            return false;
+        }
+        try {
+            SavedText.of(uncommented);
+            return true;
+        } catch (InputException e) {
+            return false;
+        }
     }
 
     private static boolean isValidProperties(String text) throws IOException {

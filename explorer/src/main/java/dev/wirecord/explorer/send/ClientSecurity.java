@@ -59,7 +59,9 @@ public final class ClientSecurity {
         if (tls == null && credentials == null) {
             config.ignore("security.providers"::equals, "the connection uses neither TLS nor SASL");
         }
-        UnreadConfigs.report(config);
+        // Behind a proxy, the clients authenticate themselves.
+        boolean hasSasl = credentials != null || !authenticates;
+        UnreadConfigs.report(config, (hasSasl ? "SASL_" : "") + (tls != null ? "SSL" : "PLAINTEXT"));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.send;
 
 import dev.wirecord.json.internal.NearestNames;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -51,9 +52,10 @@ final class UnreadConfigs {
     /**
      * Reports the remaining {@code ssl.*}, {@code sasl.*} and {@code security.*} configs.
      *
+     * @param protocol the security protocol that the connection uses, after the command's options
      * @throws dev.wirecord.explorer.input.InputException if one is unsupported, or is probably a misspelled restriction
      */
-    static void report(ClientConfig config) {
+    static void report(ClientConfig config, String protocol) {
         List<String> unsupported = config.takeUnread(UNSUPPORTED.asMatchPredicate()).stream()
                 .filter(name -> !config.get(name).orElse("").matches(DEFAULTS.getOrDefault(name, "")))
                 .toList();
@@ -77,11 +79,23 @@ final class UnreadConfigs {
                 || similarNames(name, unset).contains("security.protocol"));
         for (String name : others) {
             List<String> intended = similarNames(name, unset);
-            if (!intended.isEmpty()) {
+            boolean isRedundant = intended.contains("security.protocol")
+                    && isSatisfied(config.get(name).orElse(""), protocol);
+            if (!intended.isEmpty() && !isRedundant) {
                 throw config.error(name + " is not supported. Did you mean " + intended.get(0) + "?");
             }
         }
         config.warnIgnored(others, "no such config applies to this connection");
+    }
+
+    /** Returns whether the protocol in use is at least as secure as the requested one. */
+    private static boolean isSatisfied(String requested, String protocol) {
+        return switch (requested.toUpperCase(Locale.ROOT)) {
+            case "", "PLAINTEXT" -> true;
+            case "SSL" -> protocol.endsWith("SSL");
+            case "SASL_PLAINTEXT" -> protocol.startsWith("SASL");
+            default -> protocol.equals("SASL_SSL");
+        };
     }
 
     private static List<String> similarNames(String name, List<String> restrictions) {

@@ -191,6 +191,25 @@ class CommandConfigTest {
     }
 
     @Test
+    void aFileWithConfigsOfBothClientsMayHaveEitherSyntax() throws Exception {
+        String configs = """
+                security.protocol=SASL_SSL
+                ssl.protocol=TLSv1.3
+                ssl.ca.location=@ca
+                sasl.mechanism=PLAIN
+                sasl.username=bob
+                sasl.password=a\\b "c";#=\u00e9
+                """;
+
+        send(saslTls, file(configs, UTF_8)).expect(0);
+        send(saslTls, file(configs.replace("\\", "\\\\"), ISO_8859_1)).expect(0);
+        send(saslTls, file(KCAT + "ssl.protocol=TLSv1.3\nssl.ca.location : @ca", UTF_8))
+                .expect(0);
+        send(saslTls, file(KCAT + "ssl.protocol=TLSv1.3\nssl.ca.location=@ca\nclient.id=\u00e9", ISO_8859_1))
+                .expect(0);
+    }
+
+    @Test
     void librdkafkaReadsBareRsaAndEcKeysFromTheirOwnFile() throws Exception {
         Path rsa = Files.writeString(folder.resolve("rsa.key"), TestKey.pem("RSA PRIVATE KEY", bare(privateKey(key))));
         Path ec =
@@ -485,6 +504,23 @@ class CommandConfigTest {
         String err = send(sasl, file(name + "=SSL", UTF_8)).expect(1).err();
 
         assertTrue(err.contains("Did you mean security.protocol?"), err);
+    }
+
+    @Test
+    void aMisspelledProtocolThatTheConnectionSatisfiesIsAWarning() throws Exception {
+        String ca = key.certificatePem().toString();
+        try (MockBroker plaintext = MockBroker.start();
+                MockBroker tls = MockBroker.builder().tls(key.identity()).start()) {
+            String warnings = warnings(
+                    send(plaintext, file("security_protocol=PLAINTEXT", UTF_8)).expect(0));
+            assertTrue(warnings.contains("ignoring security_protocol"), warnings);
+
+            send(tls, file("SECURITY_PROTOCOL=SSL", UTF_8), "--truststore", ca).expect(0);
+            String err = send(tls, file("SECURITY_PROTOCOL=SASL_SSL", UTF_8), "--truststore", ca)
+                    .expect(1)
+                    .err();
+            assertTrue(err.contains("Did you mean security.protocol?"), err);
+        }
     }
 
     @Test
