@@ -153,6 +153,15 @@ class MalformedResponseTest {
     }
 
     @Test
+    void matchesAReusedCorrelationIdWithTheRequestThatTheResponseFits() {
+        String versions = "00000013 01020304 0000 02 0003 0000 0009 00 00000000 00";
+        List<Recognition> found = explain(heartbeat(0x01020304) + API_VERSIONS + versions);
+
+        assertEquals("ApiVersionsResponse v3", title(found.get(2)));
+        assertEquals(List.of(true, true, true), validity(found));
+    }
+
+    @Test
     void expectsNoResponseToProduceWithoutAcks() {
         String produce = framed("0000 0007 00000007 0003617070 ffff 0000 00001388 00000000");
 

@@ -70,10 +70,20 @@ final class PendingRequests {
         return Optional.ofNullable(byCorrelationId.get(correlationId)).map(Queue::peek);
     }
 
+    /** Returns the oldest requests with a correlation id, which a client uses again after it has reconnected. */
+    List<Request> findAll(int correlationId) {
+        Queue<Request> sameId = byCorrelationId.get(correlationId);
+        return sameId == null ? List.of() : oldest(sameId);
+    }
+
     /** Returns the oldest requests that a response with a wrong correlation id may belong to. */
     List<Request> candidates() {
+        return oldest(awaitingResponse);
+    }
+
+    private static List<Request> oldest(Iterable<Request> requests) {
         List<Request> oldest = new ArrayList<>();
-        for (Request request : awaitingResponse) {
+        for (Request request : requests) {
             if (oldest.size() == MAX_CANDIDATES) {
                 break;
             }

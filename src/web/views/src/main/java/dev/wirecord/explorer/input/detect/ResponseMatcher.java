@@ -50,7 +50,9 @@ public final class ResponseMatcher {
      * @param asRequest the same frame, explained as a request
      */
     public Optional<Recognition> byCorrelationId(ByteChannel channel, byte[] frame, MessageTree asRequest) {
-        Request request = requestAt(channel, PREFIX).orElse(null);
+        Request request = requestAt(channel, PREFIX)
+                .map(oldest -> bestMatch(oldest, frame))
+                .orElse(null);
         if (request == null) {
             return Optional.empty();
         }
@@ -73,6 +75,20 @@ public final class ResponseMatcher {
         pending.remove(request);
         channel.skip(frame.length);
         return Optional.of(tree.isSound() ? type.recognition(tree, List.of()) : type.recognize(frame));
+    }
+
+    /** Returns the first of the requests with one correlation id for which the frame is valid, or else the oldest. */
+    private Request bestMatch(Request oldest, byte[] frame) {
+        List<Request> sameId = pending.findAll(oldest.id.correlationId());
+        if (sameId.size() > 1) {
+            for (Request request : sameId) {
+                ResponseType type = type(request);
+                if (type.exists() && type.explain(frame).isSound()) {
+                    return request;
+                }
+            }
+        }
+        return oldest;
     }
 
     /**
