@@ -54,6 +54,7 @@ public abstract sealed class Output permits ByteWriter {
     // reach.
     int emptyElements;
     private long minEnd;
+    private int lastEmptyArrayAt;
 
     Output(int capacity) {
         this(capacity, null, Integer.MAX_VALUE);
@@ -109,7 +110,8 @@ public abstract sealed class Output permits ByteWriter {
      * @param at the index of the array's length, which is not written yet
      */
     public final void limitEmptyElements(int at, int count, boolean compact) {
-        int lengthSize = compact ? (Integer.SIZE - Integer.numberOfLeadingZeros(count + 1) + 6) / 7 : Integer.BYTES;
+        lastEmptyArrayAt = at;
+        int lengthSize = compact ? Varints.sizeOf(count + 1) : Integer.BYTES;
         long end = withPayloads(at) + lengthSize + count;
         if (emptyElements == 0 || end > minEnd) {
             emptyElements = count;
@@ -121,7 +123,7 @@ public abstract sealed class Output permits ByteWriter {
         }
     }
 
-    /** Checks that a message with this end has enough bytes after its empty elements. */
+    /** Checks that a message or tagged field with this end has enough bytes after its empty elements. */
     final void checkEmptyElements(int end) {
         if (emptyElements > 0 && withPayloads(end) < minEnd) {
             throw tooManyEmptyElements();
@@ -522,6 +524,10 @@ public abstract sealed class Output permits ByteWriter {
      * @param start what {@link #beginTaggedField} returned
      */
     public final int endTaggedField(int start, int at) {
+        if (emptyElements > 0 && lastEmptyArrayAt >= start) {
+            // A reader does not count the bytes after the tagged field.
+            checkEmptyElements(at);
+        }
         int size = at - start;
         if (payloads != null) {
             size += payloads.bytesFrom(start);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.explain.ValueReader;
@@ -41,6 +42,16 @@ class EmptyStructsTest {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Groups(Set<Group> groups) {}
+
+    /** Has no tag section in version 1 either. */
+    @KafkaStruct(versions = "0", common = true)
+    record Mark() {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
+    record Marked(
+            List<Mark> marks,
+            @KafkaField(tag = 0, tagged = "1+") List<Mark> taggedMarks,
+            @KafkaField(tag = 1, tagged = "1+") String text) {}
 
     @Test
     void anElementContainsOne() {
@@ -86,6 +97,18 @@ class EmptyStructsTest {
         codec(Upload.class).write(out, upload(2004), 0);
 
         assertEquals(upload(2004), codec(Upload.class).at(0).decode(out.toByteArray()));
+    }
+
+    @Test
+    void bytesAfterATaggedFieldDoNotCountForAnArrayInIt() {
+        List<Mark> many = Collections.nCopies(1001, new Mark());
+        Marked readable = new Marked(many, List.of(new Mark()), "x".repeat(2000));
+        var codec = codec(Marked.class).at(1);
+
+        assertEquals(readable, codec.decode(codec.encode(readable)));
+        assertEquals(
+                "Marked v1, taggedMarks: array length 1001 exceeds the limit of 1000 empty elements",
+                invalid(new Marked(List.of(), many, readable.text()), 1).getMessage());
     }
 
     @Test
