@@ -106,7 +106,7 @@ final class AuthorizingFilter implements Filter {
      * error, so it is reset: the client's next request names all topics again, and the denied ones are rejected.
      */
     private static Response hide(Request request, Response response, Verdicts verdicts) {
-        if (request.apiKey() == ApiKeys.FETCH && request.apiVersion() >= FIRST_FETCH_WITH_SESSION) {
+        if (request.isKafkaApi(ApiKeys.FETCH) && request.apiVersion() >= FIRST_FETCH_WITH_SESSION) {
             return request.error(KafkaError.INVALID_FETCH_SESSION_EPOCH);
         }
         return request.isKafkaApi(ApiKeys.SHARE_FETCH)
@@ -125,7 +125,7 @@ final class AuthorizingFilter implements Filter {
         }
         // Brokers authorize only the group of these. The topics are checked when they are read, and in the responses.
         boolean skipsTopics =
-                isRequest && (request.isKafkaApi(ApiKeys.JOIN_GROUP) || request.apiKey() == ApiKeys.SYNC_GROUP);
+                isRequest && (request.isKafkaApi(ApiKeys.JOIN_GROUP) || request.isKafkaApi(ApiKeys.SYNC_GROUP));
         return context.topicNames(ids)
                 .handle((names, error) -> new Verdicts(
                         error == null ? names : namesAfter(FilterStep.unwrap(error), request, isRequest),

@@ -14,6 +14,7 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
+import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A custom protocol may use the API keys of Kafka's. */
 class ReusedApiKeyTest {
@@ -41,15 +44,19 @@ class ReusedApiKeyTest {
 
     @Test
     void aForksRequestIsLimitedButACustomOneIsNot() {
-        assertTrue(FilterChain.of().withRegistry(registry("Metadata")).isLimited(ApiKeys.METADATA));
-        assertFalse(FilterChain.of().withRegistry(registry("Ping")).isLimited(ApiKeys.METADATA));
+        assertTrue(FilterChain.of()
+                .withRegistry(registry("Metadata", ApiKeys.METADATA))
+                .isLimited(ApiKeys.METADATA));
+        assertFalse(FilterChain.of()
+                .withRegistry(registry("Ping", ApiKeys.METADATA))
+                .isLimited(ApiKeys.METADATA));
     }
 
     @Test
     void anExceptionGetsAnErrorResponse() throws Exception {
         Filter failing = (request, context, next) -> CompletableFuture.failedFuture(new IllegalStateException("bug"));
 
-        assertEquals(new Pong(KafkaError.UNKNOWN_SERVER_ERROR.code()), ping(FilterChain.of(failing)));
+        assertEquals(new Pong(KafkaError.UNKNOWN_SERVER_ERROR.code()), ping(FilterChain.of(failing), ApiKeys.METADATA));
     }
 
     @Test
@@ -57,13 +64,26 @@ class ReusedApiKeyTest {
         FilterChain stuck = FilterChain.of((request, context, next) -> new CompletableFuture<>())
                 .withTimeout(Duration.ofMillis(10));
 
-        assertEquals(new Pong(KafkaError.REQUEST_TIMED_OUT.code()), ping(stuck));
+        assertEquals(new Pong(KafkaError.REQUEST_TIMED_OUT.code()), ping(stuck, ApiKeys.METADATA));
     }
 
-    private static Object ping(FilterChain chain) throws Exception {
-        CodecRegistry registry = registry("Ping");
-        byte[] frame = new Frames(registry)
-                .encodeRequest(new RequestHeader(ApiKeys.METADATA, 0, 1, "app"), new Ping((short) 0));
+    /** For Kafka's APIs with these keys, only the group is authorized. */
+    @ParameterizedTest
+    @ValueSource(ints = {ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP})
+    void topicsAreAuthorized(int apiKey) throws Exception {
+        Filter denying = Filter.authorize((type, name, context) -> KafkaError.TOPIC_AUTHORIZATION_FAILED);
+        Filter unreachable = (request, context, next) -> {
+            throw new IllegalStateException("the request was forwarded");
+        };
+
+        assertEquals(
+                new Pong(KafkaError.TOPIC_AUTHORIZATION_FAILED.code()),
+                ping(FilterChain.of(denying, unreachable), apiKey));
+    }
+
+    private static Object ping(FilterChain chain, int apiKey) throws Exception {
+        CodecRegistry registry = registry("Ping", apiKey);
+        byte[] frame = new Frames(registry).encodeRequest(new RequestHeader(apiKey, 0, 1, "app"), new Ping((short) 0));
         try (FilterConnection connection =
                 chain.withRegistry(registry).connect(InetSocketAddress.createUnresolved("client", 1))) {
             return connection
@@ -75,10 +95,10 @@ class ReusedApiKeyTest {
         }
     }
 
-    private static CodecRegistry registry(String api) {
+    private static CodecRegistry registry(String api, int apiKey) {
         return CodecRegistry.of(
-                new Codec<>(Ping.class, api + "Request", MessageType.REQUEST, Ping::new),
-                new Codec<>(Pong.class, api + "Response", MessageType.RESPONSE, Pong::new));
+                new Codec<>(Ping.class, api + "Request", MessageType.REQUEST, apiKey, Ping::new),
+                new Codec<>(Pong.class, api + "Response", MessageType.RESPONSE, apiKey, Pong::new));
     }
 
     /** Not generated, because a second provider for one of Kafka's keys would fail every {@link CodecRegistry#load()}. */
@@ -86,25 +106,30 @@ class ReusedApiKeyTest {
 
         private final Function<Short, T> constructor;
 
-        Codec(Class<T> record, String name, MessageType type, Function<Short, T> constructor) {
-            super(record, name, type, ApiKeys.METADATA, Versions.range(0, 0), Versions.NONE);
+        Codec(Class<T> record, String name, MessageType type, int apiKey, Function<Short, T> constructor) {
+            super(record, name, type, apiKey, Versions.range(0, 0), Versions.NONE);
             this.constructor = constructor;
         }
 
         @Override
         protected MessageSchema createSchema() {
-            StructSchema body = StructSchema.of(name(), FieldSchema.of("ErrorCode", ScalarType.INT16));
+            StructSchema body = StructSchema.of(
+                    name(),
+                    FieldSchema.of("ErrorCode", ScalarType.INT16),
+                    FieldSchema.of("Topic", ScalarType.STRING).entityType(EntityType.TOPIC_NAME));
             return new MessageSchema(name(), type(), apiKey(), versions(), Versions.NONE, List.of(), false, body, "");
         }
 
         @Override
         protected T readMessage(Input in, int version) {
-            return constructor.apply(in.readInt16());
+            T message = constructor.apply(in.readInt16());
+            in.readString();
+            return message;
         }
 
         @Override
         protected int writeMessage(Output out, int at, T message, int version) {
-            return out.putInt16(at, message.errorCode());
+            return out.putString(out.putInt16(at, message.errorCode()), "orders");
         }
     }
 }
