@@ -207,6 +207,10 @@
             <annotationProcessor>dev.wirecord.processor.CodecProcessor</annotationProcessor>
             <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
           </annotationProcessors>
+          <compilerArgs combine.children="append">
+            <!-- Newer versions of javac warn about the List fields of Avro's generated classes. -->
+            <arg>-Xlint:-serial</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>

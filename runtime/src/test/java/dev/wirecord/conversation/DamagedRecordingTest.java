@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.Allocation;
 import dev.wirecord.error.MalformedMessageException;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -110,7 +111,9 @@ class DamagedRecordingTest {
     }
 
     private static Result read(byte[] file) {
-        try (RecordingReader reader = new RecordingReader(new ByteArrayInputStream(file))) {
+        // Hides ByteArrayInputStream.transferTo, whose own buffer of 128 KiB on JDK 25 would count as the reader's.
+        FilterInputStream in = new FilterInputStream(new ByteArrayInputStream(file)) {};
+        try (RecordingReader reader = new RecordingReader(in)) {
             int count = 0;
             String error = "";
             try {

@@ -42,7 +42,7 @@ record RuleCase(String title, List<String> outcome, List<String> texts) {
     private static final String COMMENT = "// ";
 
     private static final Pattern IN_SCHEMA =
-            Pattern.compile("(\\[\\w+] )\\S*/(Rule\\d\\.json:\\d+(: (field|struct) [^:]*)?): .*");
+            Pattern.compile("(\\[\\w+] ).*?/(Rule\\d\\.json:\\d+(: (field|struct) [^:]*)?): .*");
 
     /** The cases in a file. */
     static List<RuleCase> in(Path file) {

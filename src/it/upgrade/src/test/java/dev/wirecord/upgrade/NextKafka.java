@@ -54,6 +54,8 @@ final class NextKafka {
                 classes.toString(),
                 "-classpath",
                 classPath,
+                "-processorpath",
+                classPath,
                 "-Awirecord.schemas=" + schemas,
                 "-Awirecord.schemas.released=" + released,
                 "-Awirecord.provider=" + KafkaCodecs.class.getName()));

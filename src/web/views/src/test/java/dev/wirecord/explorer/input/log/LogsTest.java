@@ -227,7 +227,6 @@ class LogsTest {
                 pieces.get(3).bytes());
     }
 
-    /** {@code tshark -T json -x}, without what it says of the packet. */
     /** What Python's logging and json.dumps make of a frame, and xxd of another. */
     @Test
     void entriesInJson() {
