@@ -27,8 +27,14 @@ final class ChildJvm {
     private static final int TAIL_LINES = 60;
 
     /** A quick start, few threads, little memory: no child here lives long enough to gain from more. */
-    private static final List<String> OPTIONS =
-            List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dlog4j2.level=WARN");
+    private static final List<String> OPTIONS = List.of(
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            // Most of a start is class loading, and Kafka's released classes need no verification.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
+            "-Dlog4j2.level=WARN");
 
     private final Process process;
     private final Path log;
