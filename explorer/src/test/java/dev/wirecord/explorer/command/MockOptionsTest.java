@@ -47,7 +47,8 @@ class MockOptionsTest {
 
     @Test
     void everyBuilderOptionThatIsNotCodeHasAFlag() {
-        Set<String> code = Set.of("filter", "filterTimeout", "metrics", "history", "registry");
+        // The timeout and the limits apply only with a filter.
+        Set<String> code = Set.of("filter", "filterTimeout", "customApiLimits", "metrics", "history", "registry");
         Map<String, String> renamed = Map.of(
                 "address", "--bind",
                 "autoCreateTopics", "--no-auto-create",
