@@ -84,6 +84,10 @@
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
+      <!-- Unpacking into the classes directory would rebuild the jar and its dependents in every build. -->
+      <resource>
+        <directory>${project.build.directory}/generated-resources</directory>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -155,7 +159,7 @@
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
-                  <outputDirectory>${project.build.outputDirectory}/META-INF/kafka</outputDirectory>
+                  <outputDirectory>${project.build.directory}/generated-resources/META-INF/kafka</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -80,7 +80,7 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>${older-kafka.version}</version>
-                  <outputDirectory>${project.build.outputDirectory}/dev/wirecord/explorer/older</outputDirectory>
+                  <outputDirectory>${project.build.directory}/generated-resources/dev/wirecord/explorer/older</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -99,9 +99,29 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>${older-kafka.version}</version>
-                  <outputDirectory>${project.build.outputDirectory}/META-INF/licenses/kafka-older</outputDirectory>
+                  <outputDirectory>${project.build.directory}/generated-resources/META-INF/licenses/kafka-older</outputDirectory>
                 </artifactItem>
               </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Unpacking into the classes directory would rebuild the jar and its dependents in every build. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unpacked-resources</id>
+            <goals>
+              <goal>add-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>${project.build.directory}/generated-resources</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>
