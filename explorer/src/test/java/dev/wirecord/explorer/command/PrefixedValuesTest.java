@@ -34,15 +34,19 @@ class PrefixedValuesTest {
     private static final String AT_TABLE_JSON =
             "{\"total\":0.50,\"at\":\"2026-03-01T12:00:00.250Z\",\"items\":{},\"payment\":{\"cash\":{}},\"table\":7}";
 
-    private static Run run(byte[] input, String arguments) {
+    private static Run run(byte[] input, String arguments, Path... files) {
         return Run.withInput(
                 input,
-                Stream.concat(Stream.of("--schemas", Market.SCHEMAS), Stream.of(arguments.split(" ")))
+                Stream.of(
+                                Stream.of("--schemas", Market.SCHEMAS),
+                                Stream.of(arguments.split(" ")),
+                                Stream.of(files).map(Path::toString))
+                        .flatMap(words -> words)
                         .toArray(String[]::new));
     }
 
-    private static Run encode(String json, String options) {
-        return run(bytes(json), "encode Sale --prefixed " + options);
+    private static Run encode(String json, String options, Path... files) {
+        return run(bytes(json), "encode Sale --prefixed " + options, files);
     }
 
     private static Run decode(byte[] input, String options) {
@@ -101,24 +105,33 @@ class PrefixedValuesTest {
     @Test
     void encodeWritesNothingIfAProducerWouldGetABadValue(@TempDir Path directory) {
         Path file = directory.resolve("out");
-        String output = "-o " + file + " --delimiter ";
 
-        assertContains(encode(SALE_JSON, output + "\\n").expect(1).err(), "value 1 contains the delimiter");
+        assertContains(encode(SALE_JSON, "--delimiter \\n -o", file).expect(1).err(), "value 1 contains the delimiter");
         // The value ends with a zero byte, which the delimiter continues.
-        assertContains(encode(SALE_JSON, output + "\\x00".repeat(9)).expect(1).err(), "contains the delimiter");
         assertContains(
-                encode(SALE_JSON + "\n\n" + SALE_JSON.replace("total", "totl"), output + "@END@")
+                encode(SALE_JSON, "--delimiter " + "\\x00".repeat(9) + " -o", file)
+                        .expect(1)
+                        .err(),
+                "contains the delimiter");
+        assertContains(
+                encode(SALE_JSON + "\n\n" + SALE_JSON.replace("total", "totl"), "--delimiter @END@ -o", file)
                         .expect(1)
                         .err(),
                 "starts on line 3",
                 "totl");
         assertContains(
-                encode(SALE_JSON + "\n{\"a\\", output + "@END@").expect(1).err(), "starts on line 2");
+                encode(SALE_JSON + "\n{\"a\\", "--delimiter @END@ -o", file)
+                        .expect(1)
+                        .err(),
+                "starts on line 2");
         assertContains(
-                encode(SALE_JSON + "\nnull\n", output + "@END@").expect(1).err(), "line 2: null is a tombstone");
-        assertContains(encode(SALE_JSON + SALE_JSON, "-o " + file).expect(1).err(), "requires --delimiter");
-        assertContains(encode(AT_TABLE_JSON, "-v 0-0 -o " + file).expect(1).err(), "table");
-        assertContains(encode("", "-o " + file).expect(1).err(), "empty");
+                encode(SALE_JSON + "\nnull\n", "--delimiter @END@ -o", file)
+                        .expect(1)
+                        .err(),
+                "line 2: null is a tombstone");
+        assertContains(encode(SALE_JSON + SALE_JSON, "-o", file).expect(1).err(), "requires --delimiter");
+        assertContains(encode(AT_TABLE_JSON, "-v 0-0 -o", file).expect(1).err(), "table");
+        assertContains(encode("", "-o", file).expect(1).err(), "empty");
         assertContains(encode("", "pom.xml").expect(1).err(), "read it with -f pom.xml");
         assertFalse(Files.exists(file));
     }
@@ -221,7 +234,7 @@ class PrefixedValuesTest {
 
         assertContains(
                 run(bytes(SALE, "\n"), "explain --prefixed -a Sale").expect(0).out(), "Sale v0", "= 19.99", "newline");
-        assertContains(run(SALE, "explain --prefixed -a Sale " + file).expect(0).out(), "Sale v1", "= 0.50");
+        assertContains(run(SALE, "explain --prefixed -a Sale", file).expect(0).out(), "Sale v1", "= 0.50");
         assertContains(run(bytes("\n"), "explain --prefixed -a Sale").expect(1).err(), "tombstone");
         assertContains(run(SALE, "explain --prefixed -a Sale 0009").expect(1).err(), "the data has version 9");
     }

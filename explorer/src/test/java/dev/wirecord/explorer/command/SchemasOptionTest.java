@@ -79,8 +79,8 @@ class SchemasOptionTest {
 
     @Test
     void sitesHaveThePagesOfClasses(@TempDir Path compiled) throws IOException {
-        run(SCHEMAS, "site --custom-only -o " + directory).expect(0);
-        run("--class-path=" + Market.CLASSES, "site --custom-only -o " + compiled)
+        Run.of("site", "--custom-only", "-o", directory.toString(), SCHEMAS).expect(0);
+        Run.of("site", "--custom-only", "-o", compiled.toString(), "--class-path=" + Market.CLASSES)
                 .expect(0);
 
         for (String page : new String[] {"index.html", "Sale.html", "Sale-versions.html", "Quote.html"}) {
