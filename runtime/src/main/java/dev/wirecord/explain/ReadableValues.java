@@ -40,13 +40,10 @@ final class ReadableValues {
     }
 
     private static Optional<String> number(Kind kind, Number number) {
-        return switch (kind) {
-            case EPOCH_MILLIS -> Optional.of(IsoTimes.epochMillis(number.longValue()));
-            case DURATION_MILLIS -> Optional.of(IsoTimes.duration(number.longValue()));
-            case EPOCH_DAYS -> Optional.of(IsoTimes.date(number.longValue()));
-            case TIME_NANOS -> IsoTimes.localTime(number.longValue());
+        return switch (kind.category()) {
+            case TIME -> IsoTimes.format(kind, List.of(number));
             case FLOAT32 -> float32(number.doubleValue());
-            default -> Optional.empty();
+            case PLAIN, ENUM, ERROR_CODE, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE -> Optional.empty();
         };
     }
 
@@ -68,31 +65,15 @@ final class ReadableValues {
         if (values.fields().size() < fields.size()) {
             return Optional.empty();
         }
-        if (kind.isTimeStruct()) {
-            return time(kind, values);
-        }
-        return switch (kind) {
+        return switch (kind.category()) {
+            case TIME -> IsoTimes.format(kind, kind.parts(values.fields()));
             case DECIMAL ->
                 values.get("Unscaled") instanceof ByteBuffer unscaled
                         ? DecimalText.of((Integer) values.get("Scale"), unscaled)
                         : Optional.empty();
             case OPTIONAL -> Optional.of(summary(fields.get(0), values));
             case MAP -> Optional.of(summary(fields.get(0), values) + ": " + summary(fields.get(1), values));
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> time(Kind kind, FieldValues values) {
-        long seconds = (Long) values.get("Seconds");
-        int nanos = (Integer) values.get("Nanos");
-        return switch (kind) {
-            case INSTANT -> IsoTimes.instant(seconds, nanos);
-            case LOCAL_DATE_TIME -> IsoTimes.localDateTime(seconds, nanos);
-            case OFFSET_DATE_TIME -> IsoTimes.offsetDateTime(seconds, nanos, (Integer) values.get("OffsetSeconds"));
-            default ->
-                values.get("Zone") instanceof String zone
-                        ? IsoTimes.zonedDateTime(seconds, nanos, zone)
-                        : Optional.empty();
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, UNION, UNION_CASE -> Optional.empty();
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.wirecord.logical;
 
+import dev.wirecord.logical.LogicalType.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -23,6 +25,29 @@ public final class IsoTimes {
     private static final int DAYS_PER_CYCLE = 146_097;
 
     private IsoTimes() {}
+
+    /**
+     * Formats a time of any kind.
+     *
+     * @param parts the integer, or the {@linkplain Kind#parts fields of the struct}
+     */
+    public static Optional<String> format(Kind kind, List<?> parts) {
+        long first = ((Number) parts.get(0)).longValue();
+        int nanos = kind.isTimeStruct() ? (Integer) parts.get(1) : 0;
+        return switch (kind) {
+            case EPOCH_MILLIS -> Optional.of(epochMillis(first));
+            case DURATION_MILLIS -> Optional.of(duration(first));
+            case EPOCH_DAYS -> Optional.of(date(first));
+            case TIME_NANOS -> localTime(first);
+            case INSTANT -> instant(first, nanos);
+            case LOCAL_DATE_TIME -> localDateTime(first, nanos);
+            case OFFSET_DATE_TIME -> offsetDateTime(first, nanos, (Integer) parts.get(2));
+            case ZONED_DATE_TIME ->
+                parts.get(2) instanceof String zone ? zonedDateTime(first, nanos, zone) : Optional.empty();
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
+                throw new IllegalArgumentException("kind must be a time, but was " + kind);
+        };
+    }
 
     /** Formats milliseconds since 1970 as an {@code Instant}. */
     public static String epochMillis(long millis) {

@@ -33,30 +33,15 @@ public final class Layouts {
             return false;
         }
         FieldType value = valueType(field);
-        return switch (type.kind()) {
+        return switch (type.kind().category()) {
             case PLAIN -> true;
             case ENUM ->
                 type.codes().isEmpty()
                         ? value == ScalarType.STRING && !type.names().isEmpty()
                         : holds(value, type.codes().firstKey())
                                 && holds(value, type.codes().lastKey());
-            case ERROR_CODE -> value == ScalarType.INT16;
-            case FLOAT32 -> value == ScalarType.FLOAT64;
-            case EPOCH_MILLIS, DURATION_MILLIS, TIME_NANOS -> value == ScalarType.INT64 || value == ScalarType.UINT32;
-            case EPOCH_DAYS -> value == ScalarType.INT32 || value == ScalarType.UINT16;
-            case INSTANT, LOCAL_DATE_TIME ->
-                has(value, List.of("Seconds", "Nanos"), ScalarType.INT64, ScalarType.INT32);
-            case OFFSET_DATE_TIME ->
-                has(
-                        value,
-                        List.of("Seconds", "Nanos", "OffsetSeconds"),
-                        ScalarType.INT64,
-                        ScalarType.INT32,
-                        ScalarType.INT32);
-            case ZONED_DATE_TIME ->
-                has(value, List.of("Seconds", "Nanos", "Zone"), ScalarType.INT64, ScalarType.INT32, ScalarType.STRING);
-            case TEXT -> value == ScalarType.BYTES;
-            case DECIMAL -> has(value, List.of("Scale", "Unscaled"), ScalarType.INT32, ScalarType.BYTES);
+            case ERROR_CODE, FLOAT32, TIME, TEXT, DECIMAL ->
+                type.kind().layout().matches(value);
             case OPTIONAL ->
                 !isArray
                         && value instanceof StructSchema struct
@@ -86,18 +71,5 @@ public final class Layouts {
                 || (type == ScalarType.INT16 && code == (short) code)
                 || (type == ScalarType.UINT16 && code == (char) code)
                 || (type == ScalarType.INT8 && code == (byte) code);
-    }
-
-    private static boolean has(FieldType type, List<String> names, ScalarType... types) {
-        if (!(type instanceof StructSchema struct) || struct.fields().size() != types.length) {
-            return false;
-        }
-        for (int i = 0; i < types.length; i++) {
-            FieldSchema field = struct.fields().get(i);
-            if (!field.name().equals(names.get(i)) || field.type() != types[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

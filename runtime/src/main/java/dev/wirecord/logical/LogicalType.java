@@ -1,8 +1,24 @@
 package dev.wirecord.logical;
 
+import static dev.wirecord.logical.Layout.DECLARED;
+import static dev.wirecord.logical.Layout.SECONDS_AND_NANOS;
+import static dev.wirecord.logical.Layout.scalar;
+import static dev.wirecord.logical.Layout.struct;
+import static dev.wirecord.schema.ScalarType.BYTES;
+import static dev.wirecord.schema.ScalarType.FLOAT64;
+import static dev.wirecord.schema.ScalarType.INT16;
+import static dev.wirecord.schema.ScalarType.INT32;
+import static dev.wirecord.schema.ScalarType.INT64;
+import static dev.wirecord.schema.ScalarType.STRING;
+import static dev.wirecord.schema.ScalarType.UINT16;
+import static dev.wirecord.schema.ScalarType.UINT32;
+
 import dev.wirecord.schema.FieldSchema;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -22,43 +38,121 @@ public record LogicalType(
     /** The type of a value that means no more than its Kafka type. */
     public static final LogicalType PLAIN = of(Kind.PLAIN);
 
-    /** The kinds of value. */
+    /** Groups the kinds that most tools treat alike, so that their switches need no case for each kind. */
+    public enum Category {
+        PLAIN,
+        ENUM,
+        ERROR_CODE,
+        FLOAT32,
+        /** A timestamp, date, time of day or duration, whose readable form is ISO 8601 text. */
+        TIME,
+        TEXT,
+        DECIMAL,
+        OPTIONAL,
+        MAP,
+        UNION,
+        UNION_CASE
+    }
+
+    /** The table of logical types. The columns are keyword, category, layout, type name, example, unit and sentence. */
     public enum Kind {
-        PLAIN("plain"),
-        ENUM("enum"),
-        ERROR_CODE("error-code"),
+        PLAIN("plain", Category.PLAIN, DECLARED),
+        ENUM("enum", Category.ENUM, DECLARED),
+        ERROR_CODE("error-code", Category.ERROR_CODE, scalar(INT16), "", "", "", "Kafka error code."),
         /** A float64 that holds a 32-bit number. */
-        FLOAT32("float32"),
-        EPOCH_MILLIS("epoch-millis"),
-        DURATION_MILLIS("duration-millis"),
-        EPOCH_DAYS("epoch-days"),
-        /** The nanoseconds since midnight. */
-        TIME_NANOS("time-nanos"),
-        /** The struct {@code {Seconds, Nanos}}, since 1970. */
-        INSTANT("instant"),
-        /** The struct {@code {Seconds, Nanos}}, as if in UTC. */
-        LOCAL_DATE_TIME("local-date-time"),
-        /** The struct {@code {Seconds, Nanos, OffsetSeconds}}. */
-        OFFSET_DATE_TIME("offset-date-time"),
-        /** The struct {@code {Seconds, Nanos, Zone}}. */
-        ZONED_DATE_TIME("zoned-date-time"),
-        /** Bytes that are UTF-8. */
-        TEXT("text"),
-        /** The struct {@code {Scale, Unscaled}}. */
-        DECIMAL("decimal"),
+        FLOAT32("float32", Category.FLOAT32, scalar(FLOAT64)),
+        EPOCH_MILLIS(
+                "epoch-millis",
+                Category.TIME,
+                scalar(INT64, UINT32),
+                "Instant",
+                "2026-01-01T09:30:00Z",
+                "milliseconds since 1970",
+                "Milliseconds since 1970-01-01T00:00Z."),
+        DURATION_MILLIS(
+                "duration-millis",
+                Category.TIME,
+                scalar(INT64, UINT32),
+                "Duration",
+                "PT30S",
+                "milliseconds",
+                "Duration in milliseconds."),
+        EPOCH_DAYS(
+                "epoch-days",
+                Category.TIME,
+                scalar(INT32, UINT16),
+                "LocalDate",
+                "2026-01-01",
+                "days since 1970",
+                "Days since 1970-01-01."),
+        TIME_NANOS(
+                "time-nanos",
+                Category.TIME,
+                scalar(INT64, UINT32),
+                "LocalTime",
+                "09:30",
+                "nanoseconds since midnight",
+                "Nanoseconds since midnight."),
+        INSTANT("instant", Category.TIME, SECONDS_AND_NANOS, "Instant", "2026-01-01T09:30:00Z"),
+        /** The seconds count from 1970 as if the time were in UTC. */
+        LOCAL_DATE_TIME("local-date-time", Category.TIME, SECONDS_AND_NANOS, "LocalDateTime", "2026-01-01T09:30"),
+        OFFSET_DATE_TIME(
+                "offset-date-time",
+                Category.TIME,
+                SECONDS_AND_NANOS.and("OffsetSeconds", INT32),
+                "OffsetDateTime",
+                "2026-01-01T10:30+01:00"),
+        ZONED_DATE_TIME(
+                "zoned-date-time",
+                Category.TIME,
+                SECONDS_AND_NANOS.and("Zone", STRING),
+                "ZonedDateTime",
+                "2026-01-01T10:30+01:00[Europe/Paris]"),
+        TEXT("text", Category.TEXT, scalar(BYTES), "string", "", "", "UTF-8 text."),
+        DECIMAL("decimal", Category.DECIMAL, struct("Scale", INT32).and("Unscaled", BYTES), "decimal", "19.99"),
         /** The nullable struct {@code {Value}}. */
-        OPTIONAL("optional"),
+        OPTIONAL("optional", Category.OPTIONAL, DECLARED),
         /** An array of the struct {@code {Key, Value}}, with distinct keys. */
-        MAP("map"),
+        MAP("map", Category.MAP, DECLARED),
         /** A struct of which exactly one field is set. */
-        UNION("sealed"),
+        UNION("sealed", Category.UNION, DECLARED),
         /** A field of a union. */
-        UNION_CASE("case");
+        UNION_CASE("case", Category.UNION_CASE, DECLARED);
 
         private final String keyword;
+        private final Category category;
 
-        Kind(String keyword) {
+        @SuppressWarnings("ImmutableEnumChecker") // Its lists are unmodifiable
+        private final Layout layout;
+
+        private final String typeName;
+        private final String example;
+        private final String unit;
+        private final String sentence;
+
+        Kind(String keyword, Category category, Layout layout) {
+            this(keyword, category, layout, "", "");
+        }
+
+        Kind(String keyword, Category category, Layout layout, String typeName, String example) {
+            this(keyword, category, layout, typeName, example, "", "");
+        }
+
+        Kind(
+                String keyword,
+                Category category,
+                Layout layout,
+                String typeName,
+                String example,
+                String unit,
+                String sentence) {
             this.keyword = keyword;
+            this.category = category;
+            this.layout = layout;
+            this.typeName = typeName;
+            this.example = example;
+            this.unit = unit;
+            this.sentence = sentence;
         }
 
         /** Returns the name in schemas and wire locks. It must never change. */
@@ -66,9 +160,51 @@ public record LogicalType(
             return keyword;
         }
 
+        public Category category() {
+            return category;
+        }
+
+        Layout layout() {
+            return layout;
+        }
+
+        /** Returns the name that tools show in place of the Kafka type; empty if they show the Kafka type. */
+        public String typeName() {
+            return typeName;
+        }
+
+        /** Returns a typical value as the explainer prints it; empty if that depends on the field. */
+        public String example() {
+            return example;
+        }
+
+        /** Returns the unit of a time that is one integer; empty for other kinds. */
+        public String unit() {
+            return unit;
+        }
+
+        /** Returns what is appended to a field's documentation. {@link Sentences} parses it, so it must not change. */
+        String sentence() {
+            return sentence;
+        }
+
         /** Returns whether this is a time that is encoded as a struct. */
         public boolean isTimeStruct() {
-            return this == INSTANT || this == LOCAL_DATE_TIME || this == OFFSET_DATE_TIME || this == ZONED_DATE_TIME;
+            return category == Category.TIME && layout.isStruct();
+        }
+
+        /** Returns whether this is a time that is encoded as one integer. */
+        public boolean isTimeInteger() {
+            return category == Category.TIME && !layout.isStruct();
+        }
+
+        /** Returns the values of a struct's fields in the order of the layout. */
+        public List<Object> parts(Map<String, Object> fields) {
+            List<Object> parts = new ArrayList<>();
+            for (String name : layout.names()) {
+                parts.add(fields.get(name));
+            }
+            return parts;
         }
     }
 

@@ -28,7 +28,11 @@ final class Sentences {
     /** Appends the description of a type to a field's documentation. */
     static String append(String text, LogicalType type) {
         String absent = type.absent().isEmpty() ? "" : ABSENT_START + type.absent() + ABSENT_END + " ";
-        String added = (absent + (type.kind() == Kind.ENUM ? constants(type) : sentence(type.kind()))).strip();
+        String added = (absent
+                        + (type.kind() == Kind.ENUM
+                                ? constants(type)
+                                : type.kind().sentence()))
+                .strip();
         if (text.isEmpty() || added.isEmpty()) {
             return text + added;
         }
@@ -42,18 +46,6 @@ final class Sentences {
                 + ".";
     }
 
-    private static String sentence(Kind kind) {
-        return switch (kind) {
-            case ERROR_CODE -> "Kafka error code.";
-            case EPOCH_MILLIS -> "Milliseconds since 1970-01-01T00:00Z.";
-            case DURATION_MILLIS -> "Duration in milliseconds.";
-            case EPOCH_DAYS -> "Days since 1970-01-01.";
-            case TIME_NANOS -> "Nanoseconds since midnight.";
-            case TEXT -> "UTF-8 text.";
-            default -> "";
-        };
-    }
-
     /** Returns whether {@link #parse} can find a type in the text. */
     static boolean mayEnd(String about) {
         return about.contains(CODES) || about.endsWith(ABSENT_END) || isCase(about) || fixedKind(about) != Kind.PLAIN;
@@ -65,7 +57,7 @@ final class Sentences {
         }
         Kind kind = fixedKind(about);
         LogicalType type = LogicalType.of(kind);
-        int start = about.length() - sentence(kind).length();
+        int start = about.length() - kind.sentence().length();
         int codes = about.lastIndexOf(CODES);
         if (kind == Kind.PLAIN && startsSentence(about, codes) && about.endsWith(".")) {
             try {
@@ -94,7 +86,7 @@ final class Sentences {
 
     private static Kind fixedKind(String about) {
         for (Kind kind : FIXED) {
-            String sentence = sentence(kind);
+            String sentence = kind.sentence();
             if (about.endsWith(sentence) && startsSentence(about, about.length() - sentence.length())) {
                 return kind;
             }

@@ -83,7 +83,7 @@ final class AnswerParts {
 
     /** Returns the part for a field with a Java type; empty if its wire values are to be shown. */
     private Optional<Part> javaValue(String name, MessageNode node) {
-        return switch (LogicalType.of(node.schema()).kind()) {
+        return switch (LogicalType.of(node.schema()).kind().category()) {
             // The wire form of a sealed interface already is its case.
             case UNION -> Optional.empty();
             case OPTIONAL -> hasOnlyFields(node, 1) ? Optional.of(part(name, field(node, 0))) : Optional.empty();
@@ -92,7 +92,8 @@ final class AnswerParts {
                 node.value() instanceof ByteBuffer bytes
                         ? Optional.of(Part.value(name, ScalarText.of(LongText.fromWire(bytes))))
                         : Optional.empty();
-            default -> node.readableValue().map(text -> Part.value(name, text));
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TIME, DECIMAL, UNION_CASE ->
+                node.readableValue().map(text -> Part.value(name, text));
         };
     }
 

@@ -19,20 +19,9 @@ record LockedMeaning(
 
     /** Returns whether a kind is a meaning. The others follow from the layout, or are {@link JavaFacts}. */
     static boolean isRecorded(Kind kind) {
-        return switch (kind) {
+        return switch (kind.category()) {
             case PLAIN, FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
-            case ENUM,
-                    UNION,
-                    ERROR_CODE,
-                    EPOCH_MILLIS,
-                    DURATION_MILLIS,
-                    EPOCH_DAYS,
-                    TIME_NANOS,
-                    INSTANT,
-                    LOCAL_DATE_TIME,
-                    OFFSET_DATE_TIME,
-                    ZONED_DATE_TIME,
-                    TEXT -> true;
+            case ENUM, UNION, ERROR_CODE, TIME, TEXT -> true;
         };
     }
 

@@ -70,18 +70,7 @@ final class FieldNotes {
 
     /** Returns the name of a type that is one value in JSON, but not its wire value; empty for other types. */
     private static String javaType(FieldSchema field) {
-        return switch (LogicalType.of(field).kind()) {
-            case DECIMAL -> "decimal";
-            case EPOCH_MILLIS, INSTANT -> "Instant";
-            case DURATION_MILLIS -> "Duration";
-            case EPOCH_DAYS -> "LocalDate";
-            case TIME_NANOS -> "LocalTime";
-            case LOCAL_DATE_TIME -> "LocalDateTime";
-            case OFFSET_DATE_TIME -> "OffsetDateTime";
-            case ZONED_DATE_TIME -> "ZonedDateTime";
-            case TEXT -> "string";
-            default -> "";
-        };
+        return LogicalType.of(field).kind().typeName();
     }
 
     /** What the schema says, and the names that may stand for a number; those of all errors would be too many. */

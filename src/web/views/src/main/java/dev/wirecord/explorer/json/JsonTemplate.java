@@ -21,6 +21,7 @@ import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import java.util.List;
 
 /**
  * Generates a JSON template for a message, with every field of the version at its default. Nested structures are
@@ -93,13 +94,12 @@ public final class JsonTemplate {
             return scalar(field, scalar);
         }
         StructSchema struct = (StructSchema) type;
-        return switch (LogicalType.of(field).kind()) {
+        Kind kind = LogicalType.of(field).kind();
+        return switch (kind.category()) {
             case DECIMAL -> IntNode.valueOf(0);
-            case INSTANT -> TextNode.valueOf("1970-01-01T00:00:00Z");
-            case LOCAL_DATE_TIME -> TextNode.valueOf("1970-01-01T00:00");
-            case OFFSET_DATE_TIME, ZONED_DATE_TIME -> TextNode.valueOf("1970-01-01T00:00Z");
+            case TIME -> TextNode.valueOf(IsoTimes.format(kind, zeros(struct)).orElseThrow());
             case OPTIONAL -> field(struct.fields().get(0));
-            default -> struct(struct);
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, MAP, UNION, UNION_CASE -> struct(struct);
         };
     }
 
@@ -115,12 +115,9 @@ public final class JsonTemplate {
         }
         Object value = defaultOf(field, type);
         JsonNode wire = JsonWriter.scalar(type, value);
-        return switch (logical.kind()) {
-            case EPOCH_MILLIS -> TextNode.valueOf(IsoTimes.epochMillis(wire.longValue()));
-            case DURATION_MILLIS -> TextNode.valueOf(IsoTimes.duration(wire.longValue()));
-            case EPOCH_DAYS -> TextNode.valueOf(IsoTimes.date(wire.longValue()));
-            case TIME_NANOS ->
-                IsoTimes.localTime(wire.longValue())
+        return switch (logical.kind().category()) {
+            case TIME ->
+                IsoTimes.format(logical.kind(), List.of(value))
                         .<JsonNode>map(TextNode::valueOf)
                         .orElse(wire);
             case FLOAT32 -> NODES.numberNode(wire.floatValue());
@@ -128,7 +125,7 @@ public final class JsonTemplate {
                 KafkaError.of((Short) value)
                         .<JsonNode>map(error -> TextNode.valueOf(error.name()))
                         .orElse(wire);
-            default -> {
+            case PLAIN, ENUM, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE -> {
                 if (value.equals("")) {
                     yield text(field, true);
                 }
@@ -145,5 +142,11 @@ public final class JsonTemplate {
         return field.type() instanceof ArrayType || field.isNullByDefault()
                 ? DefaultValues.parse(type, null)
                 : field.scalarDefault();
+    }
+
+    private static List<Object> zeros(StructSchema struct) {
+        return struct.fields().stream()
+                .map(part -> DefaultValues.parse((ScalarType) part.type(), null))
+                .toList();
     }
 }

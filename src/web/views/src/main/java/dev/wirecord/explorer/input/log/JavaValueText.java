@@ -12,7 +12,7 @@ import java.util.Map;
  * Parses the decimals and times that the command prints back to wire values. The browser script cannot use {@code
  * java.time} or {@code BigDecimal}.
  */
-final class JavaValueText {
+public final class JavaValueText {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int MAX_DECIMAL_LENGTH = 10_000;
@@ -20,16 +20,17 @@ final class JavaValueText {
     private final String text;
     private int at;
     private int nanos;
+    private int offset;
 
     private JavaValueText(String text) {
         this.text = text;
     }
 
     /** Returns whether values of this kind are printed as a single word that {@link #parse} reads. */
-    static boolean supports(Kind kind) {
-        return switch (kind) {
-            case DECIMAL, EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS, TIME_NANOS -> true;
-            default -> kind.isTimeStruct();
+    public static boolean supports(Kind kind) {
+        return switch (kind.category()) {
+            case DECIMAL, TIME -> true;
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, OPTIONAL, MAP, UNION, UNION_CASE -> false;
         };
     }
 
@@ -38,7 +39,7 @@ final class JavaValueText {
      *
      * @throws IllegalArgumentException if the word is malformed
      */
-    static Object parse(Kind kind, String word) {
+    public static Object parse(Kind kind, String word) {
         if (kind == Kind.DECIMAL) {
             return decimal(word);
         }
@@ -65,29 +66,34 @@ final class JavaValueText {
     }
 
     private Object time(Kind kind) {
-        if (kind == Kind.DURATION_MILLIS) {
-            return durationMillis();
-        }
-        if (kind == Kind.TIME_NANOS) {
-            return secondOfDay() * NANOS_PER_SECOND + nanos;
-        }
-        long day = epochDay();
-        if (kind == Kind.EPOCH_DAYS) {
-            return day;
-        }
-        require("T");
-        long local = day * 86_400 + secondOfDay();
-        int offset = kind == Kind.LOCAL_DATE_TIME || takes("Z") ? 0 : sign() * (int) secondOfDay();
-        long seconds = local - offset;
+        // Parsing the seconds also sets nanos and offset.
         return switch (kind) {
-            case EPOCH_MILLIS -> seconds * 1000 + nanos / 1_000_000;
-            case OFFSET_DATE_TIME -> struct(Map.of("Seconds", seconds, "Nanos", nanos, "OffsetSeconds", offset));
-            case ZONED_DATE_TIME -> struct(Map.of("Seconds", seconds, "Nanos", nanos, "Zone", zone(offset)));
-            default -> struct(Map.of("Seconds", seconds, "Nanos", nanos));
+            case EPOCH_MILLIS -> epochSecond() * 1000 + nanos / 1_000_000;
+            case DURATION_MILLIS -> durationMillis();
+            case EPOCH_DAYS -> epochDay();
+            case TIME_NANOS -> secondOfDay() * NANOS_PER_SECOND + nanos;
+            case INSTANT -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos));
+            case LOCAL_DATE_TIME -> struct(Map.of("Seconds", localSecond(), "Nanos", nanos));
+            case OFFSET_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "OffsetSeconds", offset));
+            case ZONED_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "Zone", zone()));
+            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
+                throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 
-    private String zone(int offset) {
+    private long localSecond() {
+        long day = epochDay();
+        require("T");
+        return day * 86_400 + secondOfDay();
+    }
+
+    private long epochSecond() {
+        long local = localSecond();
+        offset = takes("Z") ? 0 : sign() * (int) secondOfDay();
+        return local - offset;
+    }
+
+    private String zone() {
         if (!takes("[") || !text.endsWith("]")) {
             return offset == 0 ? "" : text.substring(text.lastIndexOf(offset < 0 ? '-' : '+'));
         }
