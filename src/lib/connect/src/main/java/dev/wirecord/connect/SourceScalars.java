@@ -8,33 +8,23 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Category;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
 import dev.wirecord.schema.ScalarType;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Date;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a single Connect value to the JSON form of the field that it is written to. */
-@SuppressWarnings("JavaUtilDate") // Connect's logical types require it
 final class SourceScalars {
 
     private static final Pattern ENUM_CODE = Pattern.compile("-?[0-9]{1,10}");
-
-    private static final Set<Kind> INTEGER_TIMES =
-            EnumSet.of(Kind.EPOCH_MILLIS, Kind.DURATION_MILLIS, Kind.EPOCH_DAYS, Kind.TIME_NANOS);
 
     private SourceScalars() {}
 
@@ -54,8 +44,9 @@ final class SourceScalars {
             requireKnownUnit(type.kind(), schema);
             return number(field, type.kind(), number);
         }
-        if (value instanceof Date date) {
-            return time(field, type.kind(), date);
+        if (value instanceof Date date && type.kind().category() == Category.TIME) {
+            return TextNode.valueOf(
+                    TimeMappings.toText(type.kind(), date).orElseThrow(() -> mismatch(describe(field), date)));
         }
         FieldType wire = Layouts.valueType(field);
         // Without this check, a string field would store the base64.
@@ -69,7 +60,7 @@ final class SourceScalars {
 
     /** Rejects a connector's own time type, such as Debezium's microseconds, which would be stored in the wrong unit. */
     private static void requireKnownUnit(Kind kind, @Nullable Schema schema) {
-        if (INTEGER_TIMES.contains(kind) && schema != null && schema.name() != null) {
+        if (kind.isTimeInteger() && schema != null && schema.name() != null) {
             throw new IllegalArgumentException("the unit of " + schema.name() + " is unknown; expected Connect's"
                     + " Timestamp, Date or Time, an ISO 8601 string, or a plain integer of " + kind.keyword());
         }
@@ -94,27 +85,6 @@ final class SourceScalars {
         } catch (ArithmeticException notAnInteger) {
             return DecimalNode.valueOf(decimal);
         }
-    }
-
-    private static JsonNode time(FieldSchema field, Kind kind, Date date) {
-        // java.sql.Timestamp has nanoseconds, and the other JDBC types do not support toInstant.
-        Instant instant = date.getClass().getName().equals("java.sql.Timestamp") && kind.isTimeStruct()
-                ? date.toInstant()
-                : Instant.ofEpochMilli(date.getTime());
-        LocalDateTime utc = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
-        if (kind == Kind.EPOCH_DAYS && !utc.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-            throw new IllegalArgumentException("a date must be at midnight UTC, but was " + instant);
-        }
-        if (kind == Kind.TIME_NANOS && !utc.toLocalDate().equals(LocalDate.EPOCH)) {
-            throw new IllegalArgumentException("a time of day must be on 1970-01-01 UTC, but was " + instant);
-        }
-        return switch (kind) {
-            case EPOCH_MILLIS, INSTANT, OFFSET_DATE_TIME, ZONED_DATE_TIME -> TextNode.valueOf(instant.toString());
-            case LOCAL_DATE_TIME -> TextNode.valueOf(utc.toString());
-            case EPOCH_DAYS -> TextNode.valueOf(utc.toLocalDate().toString());
-            case TIME_NANOS -> TextNode.valueOf(utc.toLocalTime().toString());
-            default -> throw mismatch(describe(field), date);
-        };
     }
 
     private static String describe(FieldSchema field) {

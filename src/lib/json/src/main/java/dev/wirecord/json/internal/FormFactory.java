@@ -166,7 +166,9 @@ final class FormFactory {
         if (logical.kind() == Kind.DECIMAL && parts.get(1) instanceof BytesForm) {
             return new DecimalForm(struct, parts);
         }
-        return logical.kind().isTimeStruct() ? new DateTimeForm(struct, parts, logical.kind()) : struct;
+        return logical.kind().isTimeStruct()
+                ? new DateTimeForm<>(struct, parts, (TimeFormat.OfStruct<?>) TimeFormat.of(logical.kind()))
+                : struct;
     }
 
     private ScalarForm scalar(FieldSchema field, ScalarType type, boolean isCompact) {
@@ -186,13 +188,11 @@ final class FormFactory {
     }
 
     private IntegerForm integer(FieldSchema field, ScalarType type, Kind kind) {
-        return switch (kind) {
-            case EPOCH_MILLIS, DURATION_MILLIS, EPOCH_DAYS, TIME_NANOS -> new TimeForm(type, kind);
-            default ->
-                Enumerations.of(message.name(), field)
-                        .<IntegerForm>map(
-                                enumeration -> new EnumForm(type, enumeration, ValidValues.isClosedEnum(field)))
-                        .orElseGet(() -> new IntegerForm(type));
-        };
+        if (kind.isTimeInteger()) {
+            return new TimeForm(type, (TimeFormat.OfInteger) TimeFormat.of(kind), kind.unit());
+        }
+        return Enumerations.of(message.name(), field)
+                .<IntegerForm>map(enumeration -> new EnumForm(type, enumeration, ValidValues.isClosedEnum(field)))
+                .orElseGet(() -> new IntegerForm(type));
     }
 }

@@ -1,7 +1,7 @@
 package dev.wirecord.json.internal;
 
-import dev.wirecord.logical.LogicalType.Kind;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -10,24 +10,15 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 
 /** Parses and formats ISO 8601 text, and explains why text that looks like a time does not fit a field. */
 final class TimeText {
 
-    private TimeText() {}
+    private static final int NANOS_PER_MILLI = 1_000_000;
 
-    /** Describes the text of a kind of time, for errors. */
-    static String describe(Kind kind) {
-        return switch (kind) {
-            case DURATION_MILLIS -> "an ISO 8601 duration such as \"PT1.5S\"";
-            case EPOCH_DAYS -> "an ISO 8601 date such as \"2024-01-31\"";
-            case TIME_NANOS -> "an ISO 8601 time such as \"09:30:00\"";
-            case LOCAL_DATE_TIME -> "an ISO 8601 date and time such as \"2024-01-31T09:30:00\"";
-            case ZONED_DATE_TIME -> "a date and time such as \"2024-01-31T09:30:00+01:00[Europe/Paris]\"";
-            default -> "an ISO 8601 timestamp such as \"2024-01-31T09:30:00Z\"";
-        };
-    }
+    private TimeText() {}
 
     /** Rewrites what databases and strftime write: a space before the time, and an offset without a colon. */
     static String normalize(String text) {
@@ -63,8 +54,26 @@ final class TimeText {
     private static Instant parseUtc(String text) {
         int millis = text.charAt(19) == '.' ? number(text, 20, 23) : 0;
         return parseDatePart(text)
-                .atTime(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19), millis * 1_000_000)
+                .atTime(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19), millis * NANOS_PER_MILLI)
                 .toInstant(ZoneOffset.UTC);
+    }
+
+    static long parseEpochMillis(String text) {
+        Instant instant = parseInstant(text);
+        requireWholeMillis(instant.get(ChronoField.NANO_OF_SECOND), text);
+        return instant.toEpochMilli();
+    }
+
+    static long parseDurationMillis(String text) {
+        Duration duration = Duration.parse(text);
+        requireWholeMillis(duration.toNanosPart(), text);
+        return duration.toMillis();
+    }
+
+    private static void requireWholeMillis(int nanos, String text) {
+        if (nanos % NANOS_PER_MILLI != 0) {
+            throw Mismatch.invalid(JsonWords.quote(text) + " would be truncated: the field holds whole milliseconds");
+        }
     }
 
     static LocalDate parseDate(String text) {
@@ -97,7 +106,7 @@ final class TimeText {
     static String formatMillis(long epochMillis) {
         int millis = Math.floorMod(epochMillis, 1000);
         LocalDateTime time =
-                LocalDateTime.ofEpochSecond(Math.floorDiv(epochMillis, 1000), millis * 1_000_000, ZoneOffset.UTC);
+                LocalDateTime.ofEpochSecond(Math.floorDiv(epochMillis, 1000), millis * NANOS_PER_MILLI, ZoneOffset.UTC);
         return time + (epochMillis % 60_000 == 0 ? ":00Z" : "Z");
     }
 
@@ -113,22 +122,23 @@ final class TimeText {
     }
 
     /** Throws a {@link Mismatch} if text that did not parse lacks a part of the type, or has a part too many. */
-    static void rejectAmbiguous(Kind kind, String text) {
-        boolean needsOffset = kind != Kind.LOCAL_DATE_TIME && (kind == Kind.EPOCH_MILLIS || kind.isTimeStruct());
+    static void rejectAmbiguous(TimeSyntax syntax, String text) {
+        boolean needsOffset = syntax == TimeSyntax.TIMESTAMP || syntax == TimeSyntax.ZONED_TIMESTAMP;
         String withoutZone = text.endsWith("]") ? text.substring(0, Math.max(0, text.indexOf('['))) : text;
         String reason;
         if (needsOffset && parses(DateTimeFormatter.ISO_LOCAL_DATE_TIME, withoutZone)) {
             reason = "is ambiguous: it has no UTC offset";
-        } else if ((needsOffset || kind == Kind.LOCAL_DATE_TIME) && parses(DateTimeFormatter.ISO_LOCAL_DATE, text)) {
+        } else if ((needsOffset || syntax == TimeSyntax.LOCAL_TIMESTAMP)
+                && parses(DateTimeFormatter.ISO_LOCAL_DATE, text)) {
             reason = "is ambiguous: it has no time of day";
-        } else if (kind != Kind.DURATION_MILLIS && parses(DateTimeFormatter.ISO_ZONED_DATE_TIME, text)) {
+        } else if (syntax != TimeSyntax.DURATION && parses(DateTimeFormatter.ISO_ZONED_DATE_TIME, text)) {
             reason = "is ambiguous: the field cannot hold its " + (needsOffset ? "time zone" : "UTC offset");
-        } else if (kind == Kind.DURATION_MILLIS && text.matches("-?P\\d++[YM].*")) {
+        } else if (syntax == TimeSyntax.DURATION && text.matches("-?P\\d++[YM].*")) {
             reason = "is ambiguous: months and years have no fixed length";
         } else {
             return;
         }
-        throw Mismatch.invalid(JsonWords.quote(text) + " " + reason + "; write " + describe(kind));
+        throw Mismatch.invalid(JsonWords.quote(text) + " " + reason + "; write " + syntax.description());
     }
 
     private static boolean parses(DateTimeFormatter format, String text) {
