@@ -1,6 +1,7 @@
 package dev.wirecord.codec;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -21,6 +22,11 @@ public final class TimeConversions {
     /** Returns the instant with these seconds since 1970 and nanoseconds of the second. */
     public static Instant toInstant(long seconds, int nanos) {
         return Instant.ofEpochSecond(seconds, checkNanos(nanos));
+    }
+
+    /** Returns the sum of the seconds and the nanoseconds, which must not be negative. */
+    public static Duration toDuration(long seconds, int nanos) {
+        return Duration.ofSeconds(seconds, checkNanos(nanos));
     }
 
     /** Returns the date and time of an instant in UTC. */

@@ -39,6 +39,7 @@ public final class IsoTimes {
             case DURATION_MILLIS -> Optional.of(duration(first));
             case EPOCH_DAYS -> Optional.of(date(first));
             case TIME_NANOS -> localTime(first);
+            case DURATION -> duration(first, nanos);
             case INSTANT -> instant(first, nanos);
             case LOCAL_DATE_TIME -> localDateTime(first, nanos);
             case OFFSET_DATE_TIME -> offsetDateTime(first, nanos, (Integer) parts.get(2));
@@ -97,18 +98,28 @@ public final class IsoTimes {
 
     /** Formats milliseconds as a {@code Duration}. */
     public static String duration(long millis) {
-        long hours = millis / 3_600_000;
-        long minutes = millis / 60_000 % 60;
-        int rest = (int) (millis % 60_000);
-        String text = "PT" + (hours == 0 ? "" : hours + "H") + (minutes == 0 ? "" : minutes + "M");
-        if (rest == 0 && millis != 0) {
-            return text;
+        return duration(Math.floorDiv(millis, 1000L), (int) Math.floorMod(millis, 1000L) * 1_000_000)
+                .orElseThrow();
+    }
+
+    private static Optional<String> duration(long seconds, int nanos) {
+        if (!isNanos(nanos)) {
+            return Optional.empty();
         }
-        String fraction = "." + padded(Math.abs(rest) % 1000, 3);
+        // The wire value rounds the seconds down, but the text rounds them towards zero.
+        boolean isNegativeFraction = seconds < 0 && nanos > 0;
+        long whole = isNegativeFraction ? seconds + 1 : seconds;
+        long hours = whole / 3600;
+        long minutes = whole / 60 % 60;
+        String text = "PT" + (hours == 0 ? "" : hours + "H") + (minutes == 0 ? "" : minutes + "M");
+        if (whole % 60 == 0 && nanos == 0 && whole != 0) {
+            return Optional.of(text);
+        }
+        String fraction = "." + padded(isNegativeFraction ? NANOS_PER_SECOND - nanos : nanos, 9);
         while (fraction.endsWith("0") || fraction.endsWith(".")) {
             fraction = fraction.substring(0, fraction.length() - 1);
         }
-        return text + (rest < 0 ? "-" : "") + Math.abs(rest) / 1000 + fraction + "S";
+        return Optional.of(text + (seconds < 0 ? "-" : "") + Math.abs(whole % 60) + fraction + "S");
     }
 
     /** Formats days since 1970 as a {@code LocalDate}. */

@@ -108,6 +108,8 @@ public record LogicalType(
                 SECONDS_AND_NANOS.and("Zone", STRING),
                 "ZonedDateTime",
                 "2026-01-01T10:30+01:00[Europe/Paris]"),
+        /** The nanoseconds are never negative: -0.25 s is -1 s and 750,000,000 ns. */
+        DURATION("duration", Category.TIME, SECONDS_AND_NANOS, "Duration", "PT30S"),
         TEXT("text", Category.TEXT, scalar(BYTES), "string", "", "", "UTF-8 text."),
         DECIMAL("decimal", Category.DECIMAL, struct("Scale", INT32).and("Unscaled", BYTES), "decimal", "19.99"),
         /** The nullable struct {@code {Value}}. */

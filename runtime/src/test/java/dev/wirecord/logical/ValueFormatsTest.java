@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.TimeConversions;
+import dev.wirecord.logical.LogicalType.Kind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -93,6 +94,25 @@ class ValueFormatsTest {
                     jdk(() -> TimeConversions.toZonedDateTime(seconds, nanos, zone)),
                     IsoTimes.zonedDateTime(seconds, nanos, zone));
         }
+    }
+
+    @Test
+    void exactDurationsMatchTheJdk() {
+        for (int i = 0; i < ROUNDS; i++) {
+            // One second less puts negative fractions next to whole minutes and hours.
+            long seconds = number() - i % 2;
+            for (int nanos : new int[] {0, 1, 500_000_000, 999_999_999, random.nextInt(1_000_000_000)}) {
+                assertEquals(
+                        Optional.of(Duration.ofSeconds(seconds, nanos).toString()),
+                        IsoTimes.format(Kind.DURATION, List.of(seconds, nanos)));
+            }
+        }
+    }
+
+    @Test
+    void durationsWithInvalidNanosHaveNoText() {
+        assertEquals(Optional.empty(), IsoTimes.format(Kind.DURATION, List.of(0L, -1)));
+        assertEquals(Optional.empty(), IsoTimes.format(Kind.DURATION, List.of(0L, 1_000_000_000)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -14,7 +15,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 
-/** A time as a synthetic struct: the seconds since 1970, the nanoseconds, and an offset or zone if it has one. */
+/** A time or duration as a synthetic struct: the seconds, the nanoseconds, and an offset or zone if it has one. */
 public record TimeStructConversion(Form form, ClassName wireType) implements Conversion {
 
     private static final ClassName TIMES = ClassName.get("dev.wirecord.codec", "TimeConversions");
@@ -24,7 +25,8 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
         INSTANT(Instant.class, Kind.INSTANT),
         LOCAL(LocalDateTime.class, Kind.LOCAL_DATE_TIME),
         OFFSET(OffsetDateTime.class, Kind.OFFSET_DATE_TIME),
-        ZONED(ZonedDateTime.class, Kind.ZONED_DATE_TIME);
+        ZONED(ZonedDateTime.class, Kind.ZONED_DATE_TIME),
+        DURATION(Duration.class, Kind.DURATION);
 
         private final Class<?> type;
         private final Kind kind;
@@ -49,6 +51,7 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
         CodeBlock parts = switch (form) {
             case INSTANT -> CodeBlock.of("value.getEpochSecond(), value.getNano()");
+            case DURATION -> CodeBlock.of("value.getSeconds(), value.getNano()");
             // Error Prone warns about getNano without getSecond, and programs may run it on generated code.
             case LOCAL ->
                 CodeBlock.of(
@@ -68,7 +71,7 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
         CodeBlock rest = switch (form) {
-            case INSTANT, LOCAL -> CodeBlock.of("");
+            case INSTANT, DURATION, LOCAL -> CodeBlock.of("");
             case OFFSET -> CodeBlock.of(", $L.offsetSeconds()", wire);
             case ZONED -> CodeBlock.of(", $L.zone()", wire);
         };
@@ -80,6 +83,7 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return switch (form) {
             case INSTANT -> CodeBlock.of("$T.EPOCH", Instant.class);
+            case DURATION -> CodeBlock.of("$T.ZERO", Duration.class);
             case LOCAL -> CodeBlock.of("$T.EPOCH.atStartOfDay()", LocalDate.class);
             case OFFSET -> CodeBlock.of("$T.EPOCH.atOffset($T.UTC)", Instant.class, ZoneOffset.class);
             case ZONED -> CodeBlock.of("$T.EPOCH.atZone($T.UTC)", Instant.class, ZoneOffset.class);
@@ -88,8 +92,8 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
 
     @Override
     public String wireText(String text) {
-        throw new IllegalArgumentException("this " + form.type().simpleName()
-                + " is a struct, whose default is the start of 1970, or null if it is `nullable`");
+        throw new IllegalArgumentException("this " + form.type().simpleName() + " is a struct, whose default is "
+                + (form == Form.DURATION ? "zero" : "the start of 1970") + ", or null if it is `nullable`");
     }
 
     @Override

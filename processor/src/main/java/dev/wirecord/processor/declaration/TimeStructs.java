@@ -25,17 +25,16 @@ final class TimeStructs {
         JavaType int64 = JavaType.of(TypeName.LONG, Carrier.VALUE, ScalarType.INT64);
         JavaType int32 = JavaType.of(TypeName.INT, Carrier.VALUE, ScalarType.INT32);
         JavaType string = JavaType.of(ClassName.get(String.class), Carrier.VALUE, ScalarType.STRING);
-        FieldDeclaration seconds = synthetic.field(
-                "seconds",
-                int64,
-                use,
-                form == Form.LOCAL
-                        ? "Seconds since 1970-01-01T00:00, without a zone."
-                        : "Seconds since 1970-01-01T00:00Z.");
+        String about = switch (form) {
+            case INSTANT, OFFSET, ZONED -> "Seconds since 1970-01-01T00:00Z.";
+            case LOCAL -> "Seconds since 1970-01-01T00:00, without a zone.";
+            case DURATION -> "Seconds of the duration, rounded down.";
+        };
+        FieldDeclaration seconds = synthetic.field("seconds", int64, use, about);
         FieldDeclaration nanos =
                 synthetic.field("nanos", int32, use, "Nanoseconds of the second, from 0 to 999999999.");
         return switch (form) {
-            case INSTANT, LOCAL -> List.of(seconds, nanos);
+            case INSTANT, DURATION, LOCAL -> List.of(seconds, nanos);
             case OFFSET ->
                 List.of(seconds, nanos, synthetic.field("offsetSeconds", int32, use, "Seconds ahead of UTC."));
             case ZONED -> List.of(seconds, nanos, synthetic.field("zone", string, use, "The zone id; empty for UTC."));

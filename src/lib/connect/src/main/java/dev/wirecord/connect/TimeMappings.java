@@ -36,7 +36,7 @@ final class TimeMappings {
                 truncatesToMillis ? new ScalarMapping(Time.builder(), TimeMappings::timeOfDay) : text(kind);
             case INSTANT, LOCAL_DATE_TIME ->
                 truncatesToMillis ? new ScalarMapping(Timestamp.builder(), TimeMappings::timestamp) : text(kind);
-            case OFFSET_DATE_TIME, ZONED_DATE_TIME -> text(kind);
+            case OFFSET_DATE_TIME, ZONED_DATE_TIME, DURATION -> text(kind);
             case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
                 throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };

@@ -109,6 +109,13 @@ public sealed interface TimeFormat {
                         parts -> TimeConversions.toZonedDateTime(
                                 longAt(parts, 0), intAt(parts, 1), (String) parts.get(2)),
                         time -> List.of(time.toEpochSecond(), (long) time.getNano(), TimeConversions.zoneId(time)));
+            case DURATION ->
+                new OfStruct<Duration>(
+                        TimeSyntax.DURATION,
+                        Duration::parse,
+                        Duration::toString,
+                        parts -> TimeConversions.toDuration(longAt(parts, 0), intAt(parts, 1)),
+                        duration -> List.of(duration.toSeconds(), (long) duration.toNanosPart()));
             case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
                 throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };

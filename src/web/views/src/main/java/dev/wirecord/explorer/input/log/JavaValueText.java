@@ -69,7 +69,8 @@ public final class JavaValueText {
         // Parsing the seconds also sets nanos and offset.
         return switch (kind) {
             case EPOCH_MILLIS -> epochSecond() * 1000 + nanos / 1_000_000;
-            case DURATION_MILLIS -> durationMillis();
+            case DURATION_MILLIS -> durationSeconds() * 1000 + nanos / 1_000_000;
+            case DURATION -> duration();
             case EPOCH_DAYS -> epochDay();
             case TIME_NANOS -> secondOfDay() * NANOS_PER_SECOND + nanos;
             case INSTANT -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos));
@@ -117,19 +118,28 @@ public final class JavaValueText {
         return minutes * 60 + (takes(":") ? numberWithFraction() : 0);
     }
 
-    private long durationMillis() {
+    private FieldValues duration() {
+        long seconds = durationSeconds();
+        return nanos < 0
+                ? struct(Map.of("Seconds", seconds - 1, "Nanos", (int) (nanos + NANOS_PER_SECOND)))
+                : struct(Map.of("Seconds", seconds, "Nanos", nanos));
+    }
+
+    /** Parses the whole seconds of a duration, and sets {@code nanos} to its signed fraction. */
+    private long durationSeconds() {
         require("PT");
-        long millis = 0;
+        long seconds = 0;
         while (at < text.length()) {
             int sign = sign();
             long count = numberWithFraction();
-            long unit = takes("H") ? 3_600_000 : takes("M") ? 60_000 : 1000;
-            if (unit == 1000) {
+            long unit = takes("H") ? 3600 : takes("M") ? 60 : 1;
+            if (unit == 1) {
                 require("S");
             }
-            millis += sign * (count * unit + nanos / 1_000_000);
+            seconds += sign * count * unit;
+            nanos *= sign;
         }
-        return millis;
+        return seconds;
     }
 
     private long numberWithFraction() {

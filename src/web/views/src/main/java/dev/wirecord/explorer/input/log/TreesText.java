@@ -185,14 +185,18 @@ final class TreesText {
         List<Object> values = new ArrayList<>();
         for (int next = skip(at, " \r\n"); isElement(next, indent); next = skip(at, " \r\n")) {
             at = next + 1;
-            boolean isWord = JavaValueText.supports(LogicalType.of(field).kind())
-                    && !Character.isLetter(text.charAt(Math.min(at + 1, text.length() - 1)));
             values.add(
-                    element instanceof StructSchema struct && !isWord
+                    element instanceof StructSchema struct && !isWord(field, struct)
                             ? read(struct, indent + STEP)
                             : value(field, element, indent + STEP));
         }
         return values;
+    }
+
+    /** Returns whether the next element is printed as its Java value. An invalid one is printed as its fields. */
+    private boolean isWord(FieldSchema field, StructSchema element) {
+        return JavaValueText.supports(LogicalType.of(field).kind())
+                && FieldText.field(element, text, skip(at, " "), MARK) == null;
     }
 
     private boolean isElement(int index, int indent) {

@@ -7,11 +7,14 @@ import dev.wirecord.json.internal.TimeFormat;
 import dev.wirecord.logical.IsoTimes;
 import dev.wirecord.logical.LogicalType.Category;
 import dev.wirecord.logical.LogicalType.Kind;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JavaValueTextTest {
     static Stream<Kind> times() {
@@ -28,5 +31,20 @@ class JavaValueTextTest {
         assertEquals(wire, JavaValueText.parse(kind, TimeFormat.of(kind).format(parts)));
         assertEquals(kind.isTimeInteger(), TimeFormat.of(kind) instanceof TimeFormat.OfInteger);
         assertEquals(kind.isTimeStruct(), kind.unit().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MIN_VALUE, -3601, -3600, -61, -60, -2, -1, 0, 1, 60, 3661, Long.MAX_VALUE})
+    void parsesTheDurationsOfTheJdk(long count) {
+        assertEquals(
+                count,
+                JavaValueText.parse(
+                        Kind.DURATION_MILLIS, Duration.ofMillis(count).toString()));
+        for (int nanos : new int[] {0, 1, 750_000_000, 999_999_999}) {
+            assertEquals(
+                    JavaValueText.struct(Map.of("Seconds", count, "Nanos", nanos)),
+                    JavaValueText.parse(
+                            Kind.DURATION, Duration.ofSeconds(count, nanos).toString()));
+        }
     }
 }
