@@ -1,5 +1,8 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.Conversion;
+import dev.wirecord.processor.conversion.JsonConversion;
 import dev.wirecord.processor.conversion.TextConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import dev.wirecord.processor.diagnostic.Located;
@@ -7,45 +10,52 @@ import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.ScalarType;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * {@code ExactInstant} or {@code LongText}. Unlike a program's own adapter, each gives its field a logical type.
+ * {@code ExactInstant}, {@code LongText} or {@code AsJson}. Unlike a custom adapter, each gives its field a logical type.
  *
- * @param target the type that it converts
+ * @param readers the reader of each type that it converts
  */
 record BuiltInAdapter(
-        ReadContext context, Located<TypeMirror> adapter, Class<?> target, Function<TypeUse, JavaType> reader)
+        ReadContext context, Located<TypeMirror> adapter, Map<TypeName, Function<TypeUse, JavaType>> readers)
         implements Adapter {
 
     /** Returns the built-in adapter that a component names; empty for any other class. */
     static Optional<Adapter> of(ReadContext context, Located<TypeMirror> adapter, SyntheticStructs synthetic) {
-        return switch (TypeNames.qualified(adapter.value())) {
+        Map<TypeName, Function<TypeUse, JavaType>> readers = switch (TypeNames.qualified(adapter.value())) {
             case "dev.wirecord.type.ExactInstant" ->
-                Optional.of(new BuiltInAdapter(
-                        context, adapter, Instant.class, use -> TimeStructs.read(Form.INSTANT, use, synthetic)));
-            case "dev.wirecord.type.LongText" ->
-                Optional.of(new BuiltInAdapter(context, adapter, String.class, use -> text()));
-            default -> Optional.empty();
+                Map.of(TypeName.get(Instant.class), use -> TimeStructs.read(Form.INSTANT, use, synthetic));
+            case "dev.wirecord.type.LongText" -> asBytes(new TextConversion());
+            case "dev.wirecord.json.AsJson" -> asBytes(JsonConversion.values());
+            default -> Map.of();
         };
+        return readers.isEmpty() ? Optional.empty() : Optional.of(new BuiltInAdapter(context, adapter, readers));
     }
 
-    private static JavaType text() {
-        TextConversion conversion = new TextConversion();
-        return JavaType.of(conversion.wireType(), Carrier.BYTE_BUFFER, ScalarType.BYTES)
-                .convertedBy(conversion);
+    private static Map<TypeName, Function<TypeUse, JavaType>> asBytes(Conversion... conversions) {
+        Map<TypeName, Function<TypeUse, JavaType>> readers = new LinkedHashMap<>();
+        for (Conversion conversion : conversions) {
+            JavaType bytes = JavaType.of(conversion.wireType(), Carrier.BYTE_BUFFER, ScalarType.BYTES);
+            readers.put(conversion.javaType(), use -> bytes.convertedBy(conversion));
+        }
+        return readers;
     }
 
     @Override
     public boolean matches(TypeMirror type) {
-        return TypeNames.qualified(type).equals(target.getName());
+        return readers.containsKey(TypeName.get(type));
     }
 
     @Override
     public JavaType read(TypeMirror type, TypeUse use) {
-        return reader.apply(use);
+        return Objects.requireNonNull(readers.get(TypeName.get(type))).apply(use);
     }
 
     @Override
@@ -54,7 +64,7 @@ record BuiltInAdapter(
                 adapter.anchor(),
                 TypeProblem.ADAPTER_TARGET,
                 TypeNames.simple(adapter.value()),
-                target.getSimpleName(),
+                readers.keySet().stream().map(TypeNames::simple).collect(Collectors.joining(" or ")),
                 TypeNames.simple(type));
     }
 }

@@ -46,7 +46,7 @@ public final class JsonTexts {
      */
     public static JsonNode parse(String text) {
         try (JsonParser parser = tokens(text)) {
-            return parse(parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
+            return parse(parser, JsonTexts::value);
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read an in-memory string", e);
         }
@@ -61,12 +61,19 @@ public final class JsonTexts {
         }
     }
 
-    private static JsonNode parse(JsonParser parser) throws IOException {
+    /** Reads the value that starts at a parser's current token. */
+    interface ValueReader<T> {
+        T read(JsonParser parser) throws IOException;
+    }
+
+    /** Reads exactly one value, and rejects duplicate keys. */
+    static <T> T parse(JsonParser parser, ValueReader<T> reader) throws IOException {
+        parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
         try {
             if (parser.nextToken() == null) {
                 throw new JsonTextException("the text is empty, and has no JSON", 1, 1);
             }
-            JsonNode value = value(parser);
+            T value = reader.read(parser);
             if (parser.nextToken() != null) {
                 throw new JsonTextException(
                         "another value begins here, and one JSON value was expected", parser.currentTokenLocation());

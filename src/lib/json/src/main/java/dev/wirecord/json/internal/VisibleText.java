@@ -14,6 +14,8 @@ public final class VisibleText {
     /** Those of them that JSON may have in strings as they are; elsewhere it has none. */
     private static final Pattern UNSEEN_IN_JSON = Pattern.compile("[\\x7f-\\x9f\\p{Cf}\\p{Zl}\\p{Zp}]");
 
+    private static final int MAX_EXCERPT_CHARS = 160;
+
     private VisibleText() {}
 
     /** The text on one line, with {@code \}{@code u202e} and the like for what cannot be seen. */
@@ -24,6 +26,11 @@ public final class VisibleText {
     /** The same JSON, with escapes in its strings for what cannot be seen. */
     public static String ofJson(String json) {
         return escaped(UNSEEN_IN_JSON, json);
+    }
+
+    /** Shortens and escapes untrusted text for an error message. */
+    static String excerpt(String text) {
+        return of(text.length() <= MAX_EXCERPT_CHARS ? text : text.substring(0, MAX_EXCERPT_CHARS) + "...");
     }
 
     private static String escaped(Pattern unseen, String text) {

@@ -1,0 +1,183 @@
+package dev.wirecord.json.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.codec.Conversions;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the canonical text of an {@code AsJson} value. The text is stored and may be a record key, so its escapes depend
+ * neither on Jackson nor, like those of {@link JsonStrings}, on the JDK's Unicode version.
+ */
+public final class JsonValueWriter {
+
+    /** The maximum nesting depth of arrays and objects, for reading too. */
+    static final int MAX_DEPTH = 256;
+
+    // UTF-8 cannot encode one, and only some Jackson releases parse its escape.
+    static final String UNPAIRED_SURROGATE = "a JSON string must not contain an unpaired surrogate";
+
+    private final StringBuilder out = new StringBuilder();
+
+    /** The keys and indexes that lead to the current value. */
+    private final List<Object> path = new ArrayList<>();
+
+    /** Whether nodes are accepted. Outside a tree, a node would decode as a map or list, which is not equal to it. */
+    private final boolean isTree;
+
+    private JsonValueWriter(boolean isTree) {
+        this.isTree = isTree;
+    }
+
+    /** Writes a value of the JDK's types, and throws {@link IllegalArgumentException} if it is not a JSON value. */
+    public static String write(@Nullable Object value) {
+        return new JsonValueWriter(/* isTree= */ false).document(value);
+    }
+
+    /** Writes a tree, and throws {@link IllegalArgumentException} if it is not a JSON value. */
+    public static String writeTree(JsonNode tree) {
+        return new JsonValueWriter(/* isTree= */ true).document(tree);
+    }
+
+    private String document(@Nullable Object value) {
+        value(value);
+        return out.toString();
+    }
+
+    private void value(@Nullable Object given) {
+        Object value = isTree && given instanceof JsonNode node ? JsonNodes.unwrap(node) : given;
+        if (value == null || value instanceof Boolean) {
+            out.append(value);
+        } else if (value instanceof String text) {
+            string(text);
+        } else if (value instanceof Number number) {
+            number(number);
+        } else if (value instanceof List<?> list) {
+            array(list);
+        } else if (value instanceof Map<?, ?> map) {
+            object(map);
+        } else {
+            String allowed = isTree
+                    ? "an object, array, text, number, boolean or null node"
+                    : "a Map, List, String, Number, Boolean or null";
+            throw invalid("a JSON value must be " + allowed + ", but was " + typeOf(value));
+        }
+    }
+
+    private void number(Number number) {
+        try {
+            out.append(JsonNumbers.format(number));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + location(), e);
+        }
+    }
+
+    private void array(List<?> list) {
+        open('[');
+        int index = 0;
+        for (Object element : list) {
+            if (index > 0) {
+                out.append(',');
+            }
+            child(index++, element);
+        }
+        out.append(']');
+    }
+
+    private record Property(String key, @Nullable Object value) {}
+
+    private void object(Map<?, ?> map) {
+        open('{');
+        String previous = null;
+        for (Property property : sorted(map)) {
+            if (property.key().equals(previous)) {
+                throw invalid("JSON keys must be distinct, but the map has two equal keys");
+            }
+            if (previous != null) {
+                out.append(',');
+            }
+            string(property.key());
+            out.append(':');
+            child(property.key(), property.value());
+            previous = property.key();
+        }
+        out.append('}');
+    }
+
+    private List<Property> sorted(Map<?, ?> map) {
+        List<Property> properties = new ArrayList<>(map.size());
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            if (!(entry.getKey() instanceof String key)) {
+                throw invalid("a JSON key must be a String, but was " + typeOf(entry.getKey()));
+            }
+            properties.add(new Property(key, entry.getValue()));
+        }
+        properties.sort((left, right) -> Conversions.compare(left.key(), right.key()));
+        return properties;
+    }
+
+    private void open(char bracket) {
+        if (path.size() == MAX_DEPTH) {
+            throw invalid("JSON nesting depth must be at most " + MAX_DEPTH + ", but the value is deeper or cyclic");
+        }
+        out.append(bracket);
+    }
+
+    private void child(Object step, @Nullable Object value) {
+        path.add(step);
+        value(value);
+        path.remove(path.size() - 1);
+    }
+
+    private void string(String text) {
+        out.append('"');
+        for (int i = 0; i < text.length(); ) {
+            int codePoint = text.codePointAt(i);
+            character(codePoint);
+            i += Character.charCount(codePoint);
+        }
+        out.append('"');
+    }
+
+    private void character(int codePoint) {
+        switch (codePoint) {
+            case '"' -> out.append("\\\"");
+            case '\\' -> out.append("\\\\");
+            case '\b' -> out.append("\\b");
+            case '\f' -> out.append("\\f");
+            case '\n' -> out.append("\\n");
+            case '\r' -> out.append("\\r");
+            case '\t' -> out.append("\\t");
+            default -> {
+                if (isSurrogate(codePoint)) {
+                    throw invalid(UNPAIRED_SURROGATE);
+                } else if (codePoint < ' ') {
+                    out.append("\\u").append(HexFormat.of().toHexDigits((char) codePoint));
+                } else {
+                    out.appendCodePoint(codePoint);
+                }
+            }
+        }
+    }
+
+    static boolean isSurrogate(int codePoint) {
+        return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
+    }
+
+    private IllegalArgumentException invalid(String reason) {
+        return new IllegalArgumentException(reason + location());
+    }
+
+    private String location() {
+        StringBuilder text = new StringBuilder("$");
+        path.forEach(step -> text.append(step instanceof Integer ? "[" + step + "]" : "." + step));
+        return path.isEmpty() ? "" : " at " + VisibleText.excerpt(text.toString());
+    }
+
+    private static String typeOf(@Nullable Object value) {
+        return value == null ? "null" : value.getClass().getTypeName();
+    }
+}

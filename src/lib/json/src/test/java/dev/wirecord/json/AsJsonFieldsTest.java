@@ -1,0 +1,65 @@
+package dev.wirecord.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.MalformedMessageException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests generated codecs with {@link AsJson} fields. */
+class AsJsonFieldsTest {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Call(
+            @KafkaField(adapter = AsJson.class) Map<String, @Nullable Object> headers,
+            @KafkaField(adapter = AsJson.class) List<Object> arguments,
+
+            @KafkaField(adapter = AsJson.class, nullable = "0+") @Nullable JsonNode result) {}
+
+    private static final MessageCodec<Call> CODEC = CodecRegistry.load().codec(Call.class);
+    private static final Call CALL = new Call(Map.of("a", 1), List.of("x", 2.5), NullNode.instance);
+
+    @Test
+    void eachValueIsABytesField() {
+        assertEncoding("\0\0" + "\10{\"a\":1}" + "\3\4\"x\"\0042.5" + "\5null" + "\0", CALL);
+    }
+
+    @Test
+    void aNullComponentIsKafkasNull() {
+        assertEncoding("\0\0" + "\3{}" + "\1" + "\0" + "\0", new Call(Map.of(), List.of(), null));
+    }
+
+    @Test
+    void errorsHaveTheFieldPath() {
+        Call invalid = new Call(Map.of(), List.of(1, Map.of("rate", Double.NaN)), null);
+        byte[] malformed = "\0\0\3{}\2\5null\0\0".getBytes(UTF_8);
+
+        assertEquals(
+                "Call v0, arguments[1]: a JSON number must be finite, but was NaN at $.rate",
+                assertThrows(InvalidValueException.class, () -> CODEC.encodeWithVersion(invalid, 0))
+                        .getMessage());
+        assertEquals(
+                Optional.of("arguments[0]"),
+                assertThrows(MalformedMessageException.class, () -> CODEC.decodeWithVersion(malformed))
+                        .fieldPath());
+    }
+
+    private static void assertEncoding(String bytes, Call call) {
+        assertArrayEquals(bytes.getBytes(UTF_8), CODEC.encodeWithVersion(call, 0));
+        assertEquals(call, CODEC.decodeWithVersion(bytes.getBytes(UTF_8)));
+    }
+}
