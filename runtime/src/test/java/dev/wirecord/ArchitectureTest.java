@@ -54,7 +54,7 @@ class ArchitectureTest {
 
     /** Which packages a package may import; the only circles are in released API. */
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
-            Map.entry("codec", Set.of("error", "io", "pool", "schema", "type", "walk")),
+            Map.entry("codec", Set.of("error", "io", "logical", "pool", "schema", "type", "walk")),
             Map.entry("compression", Set.of("error", "io")),
             Map.entry(
                     "conversation",
@@ -66,7 +66,7 @@ class ArchitectureTest {
                     "explain", Set.of("codec", "error", "frame", "io", "logical", "record", "schema", "type", "walk")),
             Map.entry("frame", Set.of("codec", "error", "io", "pool", "schema", "type")),
             Map.entry("io", Set.of("error", "record", "type")),
-            Map.entry("logical", Set.of("schema")),
+            Map.entry("logical", Set.of("error", "schema")),
             Map.entry("plan", Set.of("codec", "error", "frame", "io", "schema")),
             Map.entry("pool", Set.of("io")),
             Map.entry("record", Set.of("compression", "error", "io")),

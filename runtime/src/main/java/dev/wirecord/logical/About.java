@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class About {
 
     // The text becomes a string constant, which javac limits to 65,534 bytes.
-    private static final int MAX_BYTES = 65_000;
+    static final int MAX_BYTES = 65_000;
 
     /** A parsed text. */
     private record Entry(LogicalType type, String description) {}

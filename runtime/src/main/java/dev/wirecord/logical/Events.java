@@ -1,0 +1,66 @@
+package dev.wirecord.logical;
+
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.Versions;
+import java.util.Optional;
+
+/**
+ * Identifies the schema of a {@code @KafkaEvent}, and defines the versions that writers use for it by default. The marker
+ * is the last line of the message's {@code about}, which an exported schema keeps as a comment.
+ */
+public final class Events {
+
+    // Exported schemas and compiled codecs contain it, so it must not change.
+    private static final String MARKER = "[wirecord: event]";
+
+    private static final int FIRST_VERSION = 1;
+
+    private Events() {}
+
+    /** Returns the {@code about} text of a message. Documentation cannot imitate the marker. */
+    public static String about(String documentation, boolean isEvent) {
+        String text = withoutMarker(documentation);
+        if (!isEvent) {
+            return text;
+        }
+        return text.isEmpty() ? MARKER : Marker.prefix(text, About.MAX_BYTES) + "\n" + MARKER;
+    }
+
+    /** Returns whether the message was declared with {@code @KafkaEvent}. */
+    public static boolean isEvent(MessageSchema message) {
+        return message.about().endsWith(MARKER);
+    }
+
+    /** Returns the message's documentation without the marker. */
+    public static String documentation(MessageSchema message) {
+        return withoutMarker(message.about());
+    }
+
+    private static String withoutMarker(String about) {
+        String text = about;
+        while (text.endsWith(MARKER)) {
+            text = text.substring(0, text.length() - MARKER.length()).strip();
+        }
+        return text;
+    }
+
+    /**
+     * Returns the range to write if the user specifies none: {@code 1+} for an event, and empty for any other message.
+     *
+     * @param setting how the user specifies a range, for the error message
+     * @throws UnsupportedVersionException if the event does not have version 1
+     */
+    public static Optional<Versions> defaultRange(MessageSchema message, String setting) {
+        if (!isEvent(message)) {
+            return Optional.empty();
+        }
+        // Starting at the lowest declared version would change the bytes of every key when a version is dropped.
+        if (!message.versions().contains(FIRST_VERSION)) {
+            throw new UnsupportedVersionException("the default version range of a @KafkaEvent is 1+, but "
+                    + message.name() + " has versions " + message.versions() + ". Specify a range such as "
+                    + message.versions().lowest() + "+ with " + setting);
+        }
+        return Optional.of(Versions.from(FIRST_VERSION));
+    }
+}
