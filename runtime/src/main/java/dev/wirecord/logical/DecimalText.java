@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class DecimalText {
 
     // The limits of generated codecs.
-    private static final int MAX_SCALE = 10_000;
+    public static final int MAX_SCALE = 10_000;
     private static final int MAX_UNSCALED_BYTES = 4096;
 
     // Covers the common token amounts with 18 decimal places, which BigDecimal.toString writes with an exponent.

@@ -1,7 +1,9 @@
 package dev.wirecord.testing;
 
+import dev.wirecord.codec.Conversions;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.logical.DecimalText;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
@@ -17,6 +19,8 @@ import dev.wirecord.testing.random.Chance;
 import dev.wirecord.testing.random.RandomScalars;
 import dev.wirecord.testing.random.RandomStrings;
 import dev.wirecord.type.LongText;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,6 +51,8 @@ final class RandomMessages {
     private final RandomScalars scalars;
     private final RandomTimes times;
     private boolean edgeCases = true;
+    private boolean allowsNulls;
+    private int generated;
     private int budget;
 
     RandomMessages(MessageSchema schema, int version, long seed) {
@@ -60,6 +66,8 @@ final class RandomMessages {
 
     FieldValues next() {
         edgeCases = !edgeCases;
+        // Every reference of an event is nullable, but its constructor may require most of them.
+        allowsNulls = generated++ % 4 != 0;
         budget = VALUE_BUDGET;
         return struct(schema.body());
     }
@@ -75,7 +83,7 @@ final class RandomMessages {
             return new FieldValues(Map.of(chosen.name(), value(chosen, chosen.type())), unknownTags);
         }
         for (FieldSchema field : struct.fields()) {
-            if (field.isNullable(version) && chance.permille(200)) {
+            if (allowsNulls && field.isNullable(version) && chance.permille(200)) {
                 values.put(field.name(), null);
             } else if (field.isPresent(version) && !keepsDefault(field)) {
                 values.put(field.name(), value(field, field.type()));
@@ -99,11 +107,17 @@ final class RandomMessages {
         }
         LogicalType logical = LogicalType.of(field);
         Kind kind = logical.kind();
+        if (kind == Kind.DECIMAL) {
+            return decimal();
+        }
+        if (kind == Kind.FLOAT32) {
+            return (double) ((Double) scalar(ScalarType.FLOAT64)).floatValue();
+        }
         if (type instanceof StructSchema struct) {
             return kind.isTimeStruct() ? times.struct(kind, edgeCases) : struct(struct);
         }
         if (kind == Kind.TIME_NANOS) {
-            return times.nanoOfDay();
+            return type == ScalarType.UINT32 ? scalar(ScalarType.UINT32) : times.nanoOfDay();
         }
         if (kind == Kind.TEXT) {
             return LongText.toWire((String) scalar(ScalarType.STRING));
@@ -120,6 +134,18 @@ final class RandomMessages {
         return scalar((ScalarType) type);
     }
 
+    private FieldValues decimal() {
+        int scale = edgeCases
+                ? chance.of(0, 2, -1, chance.below(40), DecimalText.MAX_SCALE, -DecimalText.MAX_SCALE)
+                : chance.below(3);
+        BigInteger unscaled =
+                BigInteger.valueOf((Long) scalar(ScalarType.INT64)).pow(edgeCases ? chance.of(1, 1, 3) : 1);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("Scale", scale);
+        fields.put("Unscaled", ByteBuffer.wrap(Conversions.toUnscaled(new BigDecimal(unscaled, scale))));
+        return new FieldValues(fields, new TreeMap<>());
+    }
+
     private Object scalar(ScalarType type) {
         if (type == ScalarType.STRING && edgeCases && chance.permille(200)) {
             // Reveals faults in escaping and splitting.
@@ -130,14 +156,14 @@ final class RandomMessages {
     }
 
     private List<Object> array(FieldSchema field, FieldType element) {
+        boolean isDistinct = ElementKeys.mustBeDistinct(field);
         // Duplicates are rare, because the schemas of older codecs do not mark sets.
-        boolean allowsDuplicates = edgeCases && chance.permille(100);
-        boolean isMap = LogicalType.is(field, Kind.MAP);
+        boolean allowsDuplicates = !isDistinct && edgeCases && chance.permille(100);
         Set<Object> keys = new HashSet<>();
         List<Object> elements = new ArrayList<>();
         for (int left = arraySize(); left > 0; left--) {
             Object value = allowsDuplicates && elements.size() == 1 ? elements.get(0) : value(field, element);
-            if (keys.add(isMap ? ((FieldValues) value).get("Key") : value) || allowsDuplicates) {
+            if (keys.add(isDistinct ? ElementKeys.of(field, value) : value) || allowsDuplicates) {
                 elements.add(value);
             }
         }

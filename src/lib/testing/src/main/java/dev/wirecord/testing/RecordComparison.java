@@ -5,6 +5,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +48,10 @@ final class RecordComparison {
                 && left.isPresent()
                 && right.isPresent()) {
             compare(path, null, left.getAsDouble(), right.getAsDouble());
-        } else if (expected instanceof List<?> left && actual instanceof List<?> right && left.size() == right.size()) {
+        } else if (expected instanceof Collection<?> left
+                && actual instanceof List<?> right
+                && left.size() == right.size()) {
+            // A Collection component decodes as a list, whatever its class was.
             compareArrays(path, struct, left.toArray(), right.toArray());
         } else if (expected instanceof Set<?> left && actual instanceof Set<?> right && haveSameElements(left, right)) {
             return;

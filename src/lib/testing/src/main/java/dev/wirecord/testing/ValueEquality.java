@@ -2,6 +2,7 @@ package dev.wirecord.testing;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -30,6 +31,10 @@ final class ValueEquality {
                     && Stream.of(generic.getActualTypeArguments()).allMatch(argument -> isReliable(argument, visited));
         }
         if (!(type instanceof Class<?> plain) || FLOATING_POINT.contains(plain)) {
+            return false;
+        }
+        if (plain == Collection.class) {
+            // It decodes as a list, which equals no set or queue.
             return false;
         }
         if (plain.isRecord()) {

@@ -74,7 +74,7 @@ final class WireComparison {
         return left.size() == right.size() && unmatched.isEmpty();
     }
 
-    private static @Nullable Object valueOrDefault(FieldValues values, FieldSchema field) {
+    static @Nullable Object valueOrDefault(FieldValues values, FieldSchema field) {
         if (values.has(field.name()) || field.isNullByDefault()) {
             return values.get(field.name());
         }
