@@ -217,7 +217,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     private static void requirePaymentRepresentable(Output out, PaymentStruct payment) {
         requireNonNull(payment, "Payment");
         if (out.looksForNulls()) {
-            requireNonNull(payment.unknownCases(), "unknownCases");
+            requireNonNull(payment.unknownCases(), "taggedFields");
         }
     }
 
@@ -491,12 +491,26 @@ public final class OrderCodec extends MessageCodec<Order> {
 
     private static List<QuantitiesEntryStruct> stringMapToWire(Map<String, Integer> value) {
         List<QuantitiesEntryStruct> wire = new ArrayList<>(value.size());
+        QuantitiesEntryStruct invalid = null;
         for (Map.Entry<String, Integer> entry : value.entrySet()) {
-            String key = Objects.requireNonNull(entry.getKey(), "key must not be null");
-            wire.add(new QuantitiesEntryStruct(key,
-                    Objects.requireNonNull(entry.getValue(), "value must not be null")));
+            Integer element = entry.getValue();
+            try {
+                String key = Objects.requireNonNull(entry.getKey(),
+                        "key must not be null; remove or replace it");
+                wire.add(new QuantitiesEntryStruct(key, element == null ? 0 : element));
+            } catch (RuntimeException e) {
+                throw Conversions.failedAt("[" + wire.size() + "].key", e);
+            }
+            if (element == null) {
+                invalid = wire.get(wire.size() - 1);
+            }
         }
-        return Conversions.sorted(wire, value.keySet());
+        Conversions.sorted(wire, value.keySet());
+        if (invalid != null) {
+            throw Conversions.failedAt("[" + wire.indexOf(invalid) + "].value",
+                    new NullPointerException("value must not be null; remove or replace it"));
+        }
+        return wire;
     }
 
     private static PaymentStruct paymentToWire(Order.Payment value) {

@@ -114,14 +114,14 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
             int version) {
         requireNonNull(message, "DescribeQuotaRequest");
         if (out.looksForNulls()) {
-            requireNonNull(message.unknown(), "unknown");
+            requireNonNull(message.unknown(), "taggedFields");
         }
         requireNonNull(message.entries(), "entries");
         if (version == 0 && message.deadline() != 9223372036854775807L) {
             throw UnsupportedVersionException.fieldNotInVersion("deadline", "1+");
         }
         if (version == 0 && !message.unknown().isEmpty()) {
-            throw UnsupportedVersionException.taggedFieldsNotInVersion("unknown");
+            throw UnsupportedVersionException.taggedFieldsNotInVersion("taggedFields");
         }
     }
 
@@ -183,10 +183,10 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         requireNonNull(entry, "Entry");
         if (out.looksForNulls()) {
             requireNonNull(entry.groupId(), "groupId");
-            requireNonNull(entry.rest(), "rest");
+            requireNonNull(entry.rest(), "taggedFields");
         }
         if (version == 0 && !entry.rest().isEmpty()) {
-            throw UnsupportedVersionException.taggedFieldsNotInVersion("rest");
+            throw UnsupportedVersionException.taggedFieldsNotInVersion("taggedFields");
         }
     }
 

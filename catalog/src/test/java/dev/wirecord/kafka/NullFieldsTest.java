@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.io.ByteWriter;
 import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
@@ -65,7 +66,7 @@ class NullFieldsTest {
             int refused = 0;
             RecordComponent[] components = struct.getClass().getRecordComponents();
             for (int i = schema.fields().size(); i < components.length; i++) {
-                assertRefused(toMessage.apply(with(struct, i, null)), path + components[i].getName());
+                assertRefused(toMessage.apply(with(struct, i, null)), path + "taggedFields");
                 refused++;
             }
             for (int i = 0; i < schema.fields().size(); i++) {
@@ -75,11 +76,11 @@ class NullFieldsTest {
                     continue;
                 }
                 if (field.nullable().isNone()) {
-                    assertRefused(toMessage.apply(with(struct, i, null)), path + components[i].getName());
+                    assertRefused(toMessage.apply(with(struct, i, null)), path + FieldPaths.component(field.name()));
                     refused++;
                 }
                 Object value = values(struct)[i];
-                String place = path + components[i].getName();
+                String place = path + FieldPaths.component(field.name());
                 if (value instanceof Record inner && field.struct() != null) {
                     refused += refused(
                             field.struct(), inner, place + ".", part -> toMessage.apply(with(struct, index, part)));
@@ -102,7 +103,11 @@ class NullFieldsTest {
                     InvalidValueException.class,
                     () -> codec.write(out, codec.recordType().cast(message), version));
 
-            assertEquals(codec.name() + " v" + version + ": " + path + " is null", refusal.getMessage());
+            String advice = path.endsWith("taggedFields") ? "use TaggedFields.EMPTY" : "set a value, ";
+            assertTrue(
+                    refusal.getMessage()
+                            .startsWith(codec.name() + " v" + version + ": " + path + " is null; " + advice),
+                    refusal.getMessage());
             assertEquals(Optional.of(path), refusal.fieldPath());
             assertEquals(1, out.position());
         }

@@ -20,6 +20,11 @@ import org.junit.jupiter.api.Test;
 @Tag("core")
 class WriteErrorsTest {
 
+    private static final String FIELD_ADVICE =
+            "; set a value, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+                    + " so if the field is released, add a new nullable field instead";
+    private static final String ELEMENT_ADVICE = "; elements must not be null, so remove or replace it";
+
     private static CompiledCode code;
 
     @BeforeAll
@@ -162,19 +167,20 @@ class WriteErrorsTest {
     @Test
     void nulls() {
         for (int version = 0; version <= 3; version++) {
-            assertInvalid("hostIsNull", version, "brokers[3].host", ": brokers[3].host is null");
-            assertInvalid("brokerIsNull", version, "brokers[1]", ": brokers[1] is null");
-            assertInvalid("idIsNull", version, "brokers[0].ids[2]", ": brokers[0].ids[2] is null");
-            assertInvalid("manyBrokers", version, "brokers[17000].host", ": brokers[17000].host is null");
+            assertInvalid("hostIsNull", version, "brokers[3].host", ": brokers[3].host is null" + FIELD_ADVICE);
+            assertInvalid("brokerIsNull", version, "brokers[1]", ": brokers[1] is null" + ELEMENT_ADVICE);
+            assertInvalid("idIsNull", version, "brokers[0].ids[2]", ": brokers[0].ids[2] is null" + ELEMENT_ADVICE);
+            assertInvalid(
+                    "manyBrokers", version, "brokers[17000].host", ": brokers[17000].host is null" + FIELD_ADVICE);
         }
     }
 
     @Test
     void nullsOfOneNameAndPlace() {
         for (int version = 0; version <= 3; version++) {
-            assertInvalid("ownersNameIsNull", version, "owner.name", ": owner.name is null");
-            assertInvalid("nameIsNull", version, "name", ": name is null");
-            assertInvalid("ownerIsNull", version, "owner", ": owner is null");
+            assertInvalid("ownersNameIsNull", version, "owner.name", ": owner.name is null" + FIELD_ADVICE);
+            assertInvalid("nameIsNull", version, "name", ": name is null" + FIELD_ADVICE);
+            assertInvalid("ownerIsNull", version, "owner", ": owner is null" + FIELD_ADVICE);
         }
     }
 
@@ -201,8 +207,8 @@ class WriteErrorsTest {
 
     @Test
     void taggedFields() {
-        assertInvalid("leadersHostIsNull", 2, "leader.host", ": leader.host is null");
-        assertInvalid("rackOfTheListIsNull", 3, "racks[1]", ": racks[1] is null");
+        assertInvalid("leadersHostIsNull", 2, "leader.host", ": leader.host is null" + FIELD_ADVICE);
+        assertInvalid("rackOfTheListIsNull", 3, "racks[1]", ": racks[1] is null" + ELEMENT_ADVICE);
         assertInvalid(
                 "leadersOwnersNameIsTooLong",
                 3,

@@ -39,7 +39,7 @@ final class AbsentFieldError {
                 .flatMap(each -> each.fields().stream())
                 .filter(field -> !field.isPresent(version) && isAbout(error, component, field))
                 .toList();
-        // Generated code names the component, and a field may have another name.
+        // Codecs of earlier releases name the component, and a field may have another name.
         List<FieldSchema> named = absent.stream()
                 .filter(field -> field.name().equalsIgnoreCase(component))
                 .toList();

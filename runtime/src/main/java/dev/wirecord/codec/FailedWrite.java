@@ -32,7 +32,8 @@ final class FailedWrite {
             return rejected.whileWriting(codec, version, message);
         }
         if (exact instanceof InvalidValueException invalid) {
-            return invalid.in(codec.name(), version, path(invalid, invalid.fieldPath(), codec, version, message));
+            String path = path(invalid, invalid.fieldPath(), codec, version, message);
+            return NullValueError.withAdvice(invalid.in(codec.name(), version, path), codec, version);
         }
         if (exact instanceof UnsupportedVersionException absent) {
             return AbsentFieldError.withDefault(absent, codec, version)

@@ -23,8 +23,8 @@ final class FieldFinder {
     /** How generated codecs name the method that refuses values of a struct, before anything of it is written. */
     private static final Pattern CHECK = Pattern.compile("require(.*)Representable");
 
-    /** A part of a path, and the struct that begins there, or null. */
-    private record Step(String text, @Nullable StructSchema struct) {}
+    /** A part of a path, the struct that begins there or null, and whether that struct is a single Java value. */
+    private record Step(String text, @Nullable StructSchema struct, boolean isSingleValue) {}
 
     private final MessageSchema message;
     private final int version;
@@ -42,7 +42,7 @@ final class FieldFinder {
     /**
      * The path of the value that was refused, or null when it is not found.
      *
-     * @param field the component that the error names, or null
+     * @param field the field that the error names, or null
      */
     static <T> @Nullable String find(
             RuntimeException error, String field, MessageCodec<T> codec, int version, T value) {
@@ -51,7 +51,12 @@ final class FieldFinder {
             return null;
         }
         if (field == null) {
-            return finder.steps.isEmpty() ? null : finder.path(finder.steps.getLast());
+            return finder.steps.isEmpty()
+                    ? null
+                    : finder.path(finder.steps.stream()
+                            .filter(Step::isSingleValue)
+                            .findFirst()
+                            .orElse(finder.steps.getLast()));
         }
         String struct = refusedStruct(error, codec);
         if (struct == null) {
@@ -130,14 +135,15 @@ final class FieldFinder {
     private boolean endsIn(FieldSchema field, boolean compact) {
         boolean isOver;
         if (field.type() instanceof ArrayType array) {
-            isOver = endsIn(array, compact);
+            isOver = endsIn(array, compact, Place.isSingleValue(field));
         } else if (field.type() instanceof StructSchema struct) {
             isOver = field.isNullable(version) ? endsInNullable(struct) : endsIn(struct);
         } else {
             isOver = endsIn((ScalarType) field.type(), compact);
         }
         StructSchema struct = field.type() instanceof StructSchema own ? own : null;
-        return isOver && begin(new Step(Place.component(field.name()), struct));
+        return isOver
+                && begin(new Step(Place.component(field.name()), struct, struct != null && Place.isSingleValue(field)));
     }
 
     private boolean begin(Step step) {
@@ -153,7 +159,7 @@ final class FieldFinder {
         return isPresent && endsIn(struct);
     }
 
-    private boolean endsIn(ArrayType array, boolean compact) {
+    private boolean endsIn(ArrayType array, boolean compact, boolean hasSingleValues) {
         if (written.isOver()) {
             return true;
         }
@@ -162,7 +168,7 @@ final class FieldFinder {
         int count = length(compact, Integer.BYTES);
         for (int i = 0; i < count; i++) {
             if (struct != null ? endsIn(struct) : endsIn((ScalarType) element, compact)) {
-                return begin(new Step("[" + i + "]", struct));
+                return begin(new Step("[" + i + "]", struct, hasSingleValues));
             }
         }
         return false;
@@ -191,12 +197,12 @@ final class FieldFinder {
 
     private boolean endsInTagSection(StructSchema struct) {
         if (written.isOver()) {
-            return begin(new Step("taggedFields", null));
+            return begin(new Step(Place.TAGGED_FIELDS, null, false));
         }
         int count = written.nextUnsignedVarint();
         for (int i = 0; i < count; i++) {
             if (written.isOver()) {
-                return begin(new Step("taggedFields", null));
+                return begin(new Step(Place.TAGGED_FIELDS, null, false));
             }
             int tag = written.nextUnsignedVarint();
             int size = written.nextSize();

@@ -35,7 +35,12 @@ public final class InvalidValueException extends KafkaCodecException {
         return new InvalidValueException(new ValueText(field, field, "is null", null));
     }
 
-    /** Creates an error for a null in a boxed number that is not declared as nullable. */
+    /** Creates the same error as {@link #nullValue(String)}, followed by {@code advice} on how to fix it. */
+    public static RuntimeException nullValue(String field, String advice) {
+        return new InvalidValueException(new ValueText(field, field, "is null; " + advice, null));
+    }
+
+    /** Creates an error for a null in a boxed number that is not nullable. Codecs of earlier releases call it. */
     public static RuntimeException notNullable(String field) {
         return new InvalidValueException(
                 new ValueText(field, field, "is null, but its @KafkaField has no `nullable`", null));

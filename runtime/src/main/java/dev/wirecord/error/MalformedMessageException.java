@@ -100,8 +100,8 @@ public final class MalformedMessageException extends KafkaCodecException {
     /**
      * The field that was being read, as in {@code topics[3].partitions[0].replicaNodes}: the names of Kafka's schemas
      * with their first letter in lower case, and indexes of elements. {@code taggedFields} is a struct's tag section,
-     * and {@code taggedFields[7]} the field with the unknown tag 7. Empty when the error is not about a field, as with
-     * bytes after the message.
+     * and {@code taggedFields[7]} the field with the unknown tag 7. The path ends at an optional, decimal or time,
+     * without the fields that encode it. Empty when the error is not about a field, as with bytes after the message.
      */
     public Optional<String> fieldPath() {
         return Optional.ofNullable(fieldPath);

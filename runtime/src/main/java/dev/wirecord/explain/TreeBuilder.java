@@ -56,7 +56,7 @@ final class TreeBuilder implements WalkVisitor {
     }
 
     private void begin(NodeKind kind, String name, String type, FieldSchema field, int offset) {
-        Place place = new Place(current == null ? around : current.place, kind.step(), name);
+        Place place = new Place(current == null ? around : current.place, kind.step(), name, field);
         current = new OpenNode(current, kind, place, type, field, offset, new OpenParts(insides.atEachEnd()));
         if (kind == NodeKind.TAG_SECTION) {
             current.note = "number of tagged fields in " + words.place();
@@ -105,7 +105,7 @@ final class TreeBuilder implements WalkVisitor {
 
     /** Says what is wrong with the part that was begun last, which goes on all the same. */
     Failure mark(MalformedMessageException error) {
-        current.failure = Failure.of(current.place.path(), error);
+        current.failure = Failure.of(current.place.errorPath(), error);
         return current.failure;
     }
 
@@ -131,7 +131,7 @@ final class TreeBuilder implements WalkVisitor {
      * @param offset where its bytes end
      */
     Failure fail(OpenNode around, MalformedMessageException error, int offset) {
-        Failure found = Failure.of(current.place.path(), error);
+        Failure found = Failure.of(current.place.errorPath(), error);
         int covered = current.children.isEmpty() ? current.offset : current.children.end();
         if (!current.children.isEmpty() || current == around) {
             begin(NodeKind.ERROR, "error", null, null, covered);

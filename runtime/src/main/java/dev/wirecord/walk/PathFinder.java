@@ -13,12 +13,12 @@ public final class PathFinder implements WalkVisitor {
 
     /** The path of the part that was begun last and has not ended. */
     String path() {
-        return place == null ? "" : place.path();
+        return place == null ? "" : place.errorPath();
     }
 
     @Override
     public void begin(PartKind kind, String name, String type, FieldSchema field, int offset) {
-        place = new Place(place, kind.step(), name);
+        place = new Place(place, kind.step(), name, field);
     }
 
     @Override

@@ -24,18 +24,29 @@ final class ElementLoops {
     }
 
     static CodeBlock nonNull(String value, String what) {
-        return CodeBlock.of("$T.requireNonNull($L, $S)", Objects.class, value, what + " must not be null");
+        return CodeBlock.of("$T.requireNonNull($L,$W$S)", Objects.class, value, nullMessage(what));
+    }
+
+    /** Returns the error for a null {@code element}, {@code key} or {@code value}. */
+    static String nullMessage(String what) {
+        return what + " must not be null; remove or replace it";
     }
 
     /** Emits a loop over {@code i} that adds the index, followed by {@code path}, to the path of a rejected value. */
     static CodeBlock indexed(String size, String path, CodeBlock... statements) {
-        CodeBlock.Builder loop = CodeBlock.builder()
+        return CodeBlock.builder()
                 .beginControlFlow("for (int i = 0; i < $L; i++)", size)
-                .beginControlFlow("try");
-        Stream.of(statements).forEach(loop::addStatement);
-        return loop.nextControlFlow("catch ($T e)", RuntimeException.class)
-                .addStatement("throw $T.failedAt($S + i + $S, e)", CodeScope.CONVERSIONS, "[", "]" + path)
+                .add(atIndex("i", path, statements))
                 .endControlFlow()
+                .build();
+    }
+
+    /** Emits statements that add {@code index}, followed by {@code path}, to the path of a rejected value. */
+    static CodeBlock atIndex(String index, String path, CodeBlock... statements) {
+        CodeBlock.Builder code = CodeBlock.builder().beginControlFlow("try");
+        Stream.of(statements).forEach(code::addStatement);
+        return code.nextControlFlow("catch ($T e)", RuntimeException.class)
+                .addStatement("throw $T.failedAt($S + $L + $S, e)", CodeScope.CONVERSIONS, "[", index, "]" + path)
                 .endControlFlow()
                 .build();
     }

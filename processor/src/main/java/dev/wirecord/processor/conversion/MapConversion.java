@@ -35,22 +35,48 @@ public record MapConversion(TypeName javaType, ClassName entry, Conversion key, 
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
         CodeBlock body = CodeBlock.builder()
                 .add(ElementLoops.newList(entry, "wire", "value.size()"))
+                .addStatement("$T invalid = null", entry)
                 .beginControlFlow(
                         "for ($T<$T, $T> entry : value.entrySet())",
                         Map.Entry.class,
                         key.javaType().box(),
                         valueType.box())
-                .addStatement("$T key =$W$L", key.javaType(), ElementLoops.nonNull("entry.getKey()", "key"))
-                .addStatement(
-                        "wire.add(new $T($L,$W$L))",
-                        entry,
-                        key.toWire(CodeBlock.of("key"), scope),
-                        ElementLoops.nonNull("entry.getValue()", "value"))
+                .addStatement("$T element = entry.getValue()", valueType.box())
+                .add(ElementLoops.atIndex(
+                        "wire.size()",
+                        ".key",
+                        CodeBlock.of("$T key =$W$L", key.javaType(), ElementLoops.nonNull("entry.getKey()", "key")),
+                        CodeBlock.of(
+                                "wire.add(new $T($L,$W$L))",
+                                entry,
+                                key.toWire(CodeBlock.of("key"), scope),
+                                elementOrPlaceholder())))
+                .beginControlFlow("if (element == null)")
+                .addStatement("invalid = wire.get(wire.size() - 1)")
                 .endControlFlow()
-                .addStatement("return $T.sorted(wire, value.keySet())", CodeScope.CONVERSIONS)
+                .endControlFlow()
+                .addStatement("$T.sorted(wire, value.keySet())", CodeScope.CONVERSIONS)
+                // Reported after sorting, so that a null has the same index as any other error in that value.
+                .beginControlFlow("if (invalid != null)")
+                .addStatement(
+                        "throw $T.failedAt($S + wire.indexOf(invalid) + $S,$Wnew $T($S))",
+                        CodeScope.CONVERSIONS,
+                        "[",
+                        "].value",
+                        NullPointerException.class,
+                        ElementLoops.nullMessage("value"))
+                .endControlFlow()
+                .addStatement("return wire")
                 .build();
         return CodeBlock.of(
                 "$N($L)", scope.method(ElementLoops.methodName(key, "MapToWire"), wireType(), javaType, body), value);
+    }
+
+    private String elementOrPlaceholder() {
+        if (!valueType.isPrimitive()) {
+            return "element";
+        }
+        return valueType.equals(TypeName.BOOLEAN) ? "element != null && element" : "element == null ? 0 : element";
     }
 
     @Override

@@ -21,8 +21,11 @@ public record SetConversion(TypeName javaType, Conversion element) implements Co
         CodeBlock body = CodeBlock.builder()
                 .add(ElementLoops.newList(element.wireType(), "wire", "value.size()"))
                 .beginControlFlow("for ($T element : value)", element.javaType().box())
-                .addStatement(ElementLoops.nonNull("element", "element"))
-                .addStatement("wire.add($L)", element.toWire(CodeBlock.of("element"), scope))
+                .add(ElementLoops.atIndex(
+                        "wire.size()",
+                        "",
+                        ElementLoops.nonNull("element", "element"),
+                        CodeBlock.of("wire.add($L)", element.toWire(CodeBlock.of("element"), scope))))
                 .endControlFlow()
                 .addStatement("return $T.sorted(wire, value)", CodeScope.CONVERSIONS)
                 .build();

@@ -40,6 +40,11 @@ final class Accessors {
         message.structs().forEach(struct -> struct.fields().forEach(field -> owners.put(field, struct)));
     }
 
+    /** Returns the field's name in error paths. It comes from the schema, because failed reads know no components. */
+    static String pathName(FieldModel field) {
+        return MethodNames.uncapitalised(field.schema().name());
+    }
+
     /** Returns the component's value. */
     static CodeBlock javaValue(String record, FieldModel field) {
         return CodeBlock.of("$N.$N()", record, field.component());
@@ -112,7 +117,7 @@ final class Accessors {
                         "throw $T.rejected($S, $S, e)",
                         CodeScope.CONVERSIONS,
                         owner(field).schema().name(),
-                        MethodNames.uncapitalised(field.schema().name())));
+                        pathName(field)));
     }
 
     private static boolean canBeNull(FieldModel field) {

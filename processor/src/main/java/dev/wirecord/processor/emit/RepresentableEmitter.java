@@ -4,7 +4,6 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.ArrayConversion;
-import dev.wirecord.processor.conversion.BoxedConversion;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
@@ -22,6 +21,9 @@ import java.util.function.IntPredicate;
  * its use fails, the message is put once more, and then the output looks for nulls, so that the error can name the field.
  */
 final class RepresentableEmitter {
+
+    /** The name of a {@code TaggedFields} component in error paths. */
+    private static final String TAG_SECTION = "taggedFields";
 
     private final MethodNames names;
     private final Accessors accessors;
@@ -79,7 +81,7 @@ final class RepresentableEmitter {
             refuse(
                     body,
                     version -> isFlexible.test(version) ? CodeBlock.of("") : CodeBlock.of("!$L.isEmpty()", value),
-                    CodeBlock.of("$T.taggedFieldsNotInVersion($S)", RuntimeNames.UNSUPPORTED_VERSION, component));
+                    CodeBlock.of("$T.taggedFieldsNotInVersion($S)", RuntimeNames.UNSUPPORTED_VERSION, TAG_SECTION));
         }
         MethodSpec method;
         if (looksForNulls || refusesDrops) {
@@ -115,7 +117,7 @@ final class RepresentableEmitter {
                 struct.fields().stream().filter(RepresentableEmitter::isUsed).toList();
         body.forEach(used, field -> refuseNull(field, Accessors.javaValue(parameter, field), body));
         if (struct.keepsTaggedFields()) {
-            body.statement("requireNonNull($1N.$2N(), $2S)", parameter, struct.taggedFields());
+            body.statement("requireNonNull($N.$N(), $S)", parameter, struct.taggedFields(), TAG_SECTION);
         }
     }
 
@@ -148,14 +150,14 @@ final class RepresentableEmitter {
             return CodeBlock.of(
                     "$T.fieldNotInVersion($S, $S, $S)",
                     RuntimeNames.UNSUPPORTED_VERSION,
-                    field.component(),
+                    Accessors.pathName(field),
                     field.schema().versions(),
                     value.toString().replaceAll("(^|(?<=\\())([a-z]\\w*\\.)+", ""));
         }
         return CodeBlock.of(
                 "$T.fieldNotInVersion($S, $S)",
                 RuntimeNames.UNSUPPORTED_VERSION,
-                field.component(),
+                Accessors.pathName(field),
                 field.schema().versions());
     }
 
@@ -164,16 +166,9 @@ final class RepresentableEmitter {
         if (field.isPrimitive()) {
             return;
         }
-        if (field.conversion() instanceof BoxedConversion) {
-            refuse(
-                    body,
-                    version -> schema.isPresent(version) ? CodeBlock.of("$L == null", value) : CodeBlock.of(""),
-                    CodeBlock.of("$T.notNullable($S)", RuntimeNames.INVALID_VALUE, field.component()));
-            return;
-        }
         if (field.javaNullable().isNone()) {
             CodeBlock check = CodeBlock.builder()
-                    .addStatement("requireNonNull($L, $S)", value, field.component())
+                    .addStatement("requireNonNull($L, $S)", value, Accessors.pathName(field))
                     .build();
             body.add(body.branch(version -> schema.isPresent(version) ? check : CodeBlock.of(""))
                     .toStatements());
@@ -187,7 +182,7 @@ final class RepresentableEmitter {
                 CodeBlock.of(
                         "$T.nullNotInVersion($S, $S)",
                         RuntimeNames.UNSUPPORTED_VERSION,
-                        field.component(),
+                        Accessors.pathName(field),
                         schema.nullable().intersect(schema.versions())));
     }
 

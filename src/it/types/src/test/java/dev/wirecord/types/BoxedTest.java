@@ -51,7 +51,8 @@ class BoxedTest {
     @Test
     void nullNamesTheFieldAndTheAttribute() {
         assertEquals(
-                "Snake v0: lineItems[1].unit_price is null, but its @KafkaField has no `nullable`",
+                "Snake v0: lineItems[1].unitPrice is null; set a value, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+                        + " so if the field is released, add a new nullable field instead",
                 invalid(new Snake(List.of(new Item(1L), new Item(null)), new UUID(0, 0)), 0)
                         .getMessage());
     }

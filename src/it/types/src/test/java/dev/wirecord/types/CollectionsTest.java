@@ -131,15 +131,18 @@ class CollectionsTest {
     @Test
     void nullsAreRejected() {
         assertEquals(
-                "Counts v0, byName: value must not be null",
+                "Counts v0, byName[0].value: value must not be null; remove or replace it",
                 invalid(new Counts(Collections.singletonMap("a", null)), 0).getMessage());
         assertEquals(
-                "Counts v0, byName: key must not be null",
+                "Counts v0, byName[0].key: key must not be null; remove or replace it",
                 invalid(new Counts(Collections.singletonMap(null, 1)), 0).getMessage());
         assertEquals(
-                "Names v0, all: element must not be null",
+                "Names v0, all[0]: element must not be null; remove or replace it",
                 invalid(new Names(Collections.singleton(null)), 0).getMessage());
-        assertEquals("Names v0: all is null", invalid(new Names(null), 0).getMessage());
+        assertEquals(
+                "Names v0: all is null; set a value, which may be empty, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+                        + " so if the field is released, add a new nullable field instead",
+                invalid(new Names(null), 0).getMessage());
     }
 
     @Test

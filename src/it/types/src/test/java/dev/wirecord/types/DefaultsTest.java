@@ -173,7 +173,8 @@ class DefaultsTest {
                 "Bill v0: note must be its default, \"\"" + reason,
                 unsupported(new Bill(null, new Part(1, List.of()))));
         assertEquals(
-                "Bill v0: part.tags must be its default, empty" + reason, unsupported(new Bill("", new Part(1, null))));
+                "Bill v0: part.labels must be its default, empty" + reason,
+                unsupported(new Bill("", new Part(1, null))));
         assertEquals(
                 "Typed v0: status must be its default, Status.PAID" + reason,
                 unsupported(new DefaultsTest_TypedBuilder().status(null).build()));

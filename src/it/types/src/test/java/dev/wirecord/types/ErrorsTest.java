@@ -65,7 +65,7 @@ class ErrorsTest {
                 invalid(new Order(List.of(line("a"), line("b", Status.NEW, Status.PAID, Status.UNKNOWN)), NONE), 0)
                         .fieldPath());
         assertEquals(
-                "Order v0, lines[0].history[1]: element must not be null",
+                "Order v0, lines[0].history[1]: element must not be null; remove or replace it",
                 invalid(new Order(List.of(line("a", Status.NEW, null)), NONE), 0)
                         .getMessage());
         assertEquals(

@@ -72,6 +72,8 @@ class OptionalsTest {
     @Test
     @SuppressWarnings("NullOptional")
     void nullIsNotEmpty() {
-        assertEquals("Note v0: text is null", invalid(new Note(null), 0).getMessage());
+        assertEquals(
+                "Note v0: text is null; use an empty optional",
+                invalid(new Note(null), 0).getMessage());
     }
 }

@@ -1,0 +1,76 @@
+package dev.wirecord.codec;
+
+import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.logical.Events;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.walk.Place;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the fix to the error for a null. It is derived from the schema, so generated code needs no text for it. */
+final class NullValueError {
+
+    private NullValueError() {}
+
+    /** Returns an error that names the fix, or {@code error} if it is of another kind or has no path. */
+    static RuntimeException withAdvice(InvalidValueException error, MessageCodec<?> codec, int version) {
+        String path = error.fieldPath().orElse(null);
+        if (path == null
+                || !String.valueOf(error.getMessage())
+                        .equals(codec.name() + " v" + version + ": " + path + " is null")) {
+            return error;
+        }
+        KafkaCodecException advised =
+                (KafkaCodecException) InvalidValueException.nullValue(path, advice(codec.schema(), path));
+        advised.setStackTrace(error.getStackTrace());
+        return advised.in(codec.name(), version, path);
+    }
+
+    private static String advice(MessageSchema message, String path) {
+        if (path.endsWith("]")) {
+            return "elements must not be null, so remove or replace it";
+        }
+        FieldSchema field = find(message.body(), path);
+        if (field == null) {
+            // Codecs of earlier releases name the component, which the schema may not have.
+            return path.endsWith(Place.TAGGED_FIELDS) ? "use TaggedFields.EMPTY" : "set a value";
+        }
+        LogicalType type = LogicalType.of(field);
+        // Only an optional rejects null although its field can encode one.
+        if (!field.nullable().isNone() || !type.absent().isEmpty()) {
+            return "use an empty optional";
+        }
+        return (field.type() instanceof ArrayType ? "set a value, which may be empty, or " : "set a value, or ")
+                + (Events.isEvent(message)
+                        ? "remove `nullable = \"none\"`"
+                        : "declare the field with `nullable = \"0+\"`")
+                + (losesDefault(field, type.kind()) ? " and remove its `defaultValue`" : "")
+                + ". That changes the wire format, so if the field is released, add a new nullable field instead";
+    }
+
+    /** Returns whether the field has a default, and would become an optional, which is always null by default. */
+    private static boolean losesDefault(FieldSchema field, Kind kind) {
+        return field.defaultText() != null
+                && field.type() instanceof ScalarType scalar
+                && (scalar.isFixedSize() || kind == Kind.ENUM);
+    }
+
+    private static @Nullable FieldSchema find(StructSchema struct, String path) {
+        for (FieldSchema field : struct.fields()) {
+            String name = Place.component(field.name());
+            if (path.equals(name)) {
+                return field;
+            }
+            if (field.struct() != null && (path.startsWith(name + ".") || path.startsWith(name + "["))) {
+                return find(field.struct(), path.substring(path.indexOf('.') + 1));
+            }
+        }
+        return null;
+    }
+}
