@@ -27,8 +27,22 @@ final class HashCollisions {
                 || key instanceof Duration);
     }
 
+    /** Checks every key, because those of a {@code Set<Object>} can have different classes, which are not comparable. */
+    private static boolean areOrdered(Collection<?> keys) {
+        Object first = keys.iterator().next();
+        if (areSlowFor(first)) {
+            return false;
+        }
+        for (Object key : keys) {
+            if (key != null && !first.getClass().isInstance(key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     static void check(Collection<?> keys) {
-        if (keys.size() <= LIMIT || !areSlowFor(keys.iterator().next())) {
+        if (keys.size() <= LIMIT || areOrdered(keys)) {
             return;
         }
         int[] hashes = keys.stream().mapToInt(Object::hashCode).sorted().toArray();
