@@ -90,7 +90,7 @@ final class ReadableValues {
         if (value instanceof List<?> elements) {
             return elements.isEmpty() ? "[]" : "[...]";
         }
-        if (value instanceof ByteBuffer bytes && LogicalType.is(field, Kind.TEXT)) {
+        if (value instanceof ByteBuffer bytes && LogicalType.of(field).kind().isText()) {
             String text = bytes.hasRemaining() ? ValueText.readable(bytes) : "\"\"";
             return text.isEmpty() ? ValueText.plain(value, NodeKind.FIELD) : text;
         }

@@ -25,8 +25,9 @@ import java.util.Map;
  * one element, structs that may be null are there, a field of records has one batch without records, and tagged fields are
  * left out. It is made from the schema alone.
  *
- * <p>An enum without code 0 has its default or else its lowest code, and a sealed interface has case 0. A schema does not
- * describe the checks in constructors and adapters, so a codec may still reject a zero or an empty string.
+ * <p>An enum without code 0 has its default or else its lowest code, a sealed interface has case 0, and a JSON value is
+ * an empty object. A schema does not describe the checks in constructors and adapters, so a codec may still reject a zero
+ * or an empty string.
  */
 public final class SmallestMessage {
 
@@ -81,7 +82,7 @@ public final class SmallestMessage {
             return List.of(value(field, array.element(), version));
         }
         if (type == ScalarType.BYTES || type == ScalarType.RECORDS) {
-            return ByteBuffer.wrap(type == ScalarType.BYTES ? new byte[0] : EmptyBatch.bytes());
+            return type == ScalarType.BYTES ? ValidValues.bytes(field) : ByteBuffer.wrap(EmptyBatch.bytes());
         }
         return LogicalType.is(field, Kind.ENUM)
                 ? ValidValues.constant(field, 0)

@@ -2,7 +2,6 @@ package dev.wirecord.explain;
 
 import dev.wirecord.logical.About;
 import dev.wirecord.logical.LogicalType;
-import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import java.nio.ByteBuffer;
@@ -24,7 +23,8 @@ interface Words {
 
         @Override
         public String meaning(FieldSchema field, Object value) {
-            if (value instanceof ByteBuffer bytes && LogicalType.is(field, Kind.TEXT)) {
+            if (value instanceof ByteBuffer bytes
+                    && LogicalType.of(field).kind().isText()) {
                 return ValueText.readable(bytes);
             }
             return value instanceof Number code ? FieldHints.enumNames(field).getOrDefault(code.intValue(), "") : "";

@@ -45,8 +45,19 @@ public final class IsoTimes {
             case OFFSET_DATE_TIME -> offsetDateTime(first, nanos, (Integer) parts.get(2));
             case ZONED_DATE_TIME ->
                 parts.get(2) instanceof String zone ? zonedDateTime(first, nanos, zone) : Optional.empty();
-            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
-                throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            case PLAIN,
+                    ENUM,
+                    ERROR_CODE,
+                    FLOAT32,
+                    TEXT,
+                    JSON,
+                    JSON_NON_NULL,
+                    JSON_OBJECT,
+                    DECIMAL,
+                    OPTIONAL,
+                    MAP,
+                    UNION,
+                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 

@@ -111,6 +111,16 @@ public record LogicalType(
         /** The nanoseconds are never negative: -0.25 s is -1 s and 750,000,000 ns. */
         DURATION("duration", Category.TIME, SECONDS_AND_NANOS, "Duration", "PT30S"),
         TEXT("text", Category.TEXT, scalar(BYTES), "string", "", "", "UTF-8 text."),
+        JSON("json", Category.TEXT, scalar(BYTES), "JSON text", "{}", "", "UTF-8 JSON."),
+        JSON_NON_NULL(
+                "json-non-null",
+                Category.TEXT,
+                scalar(BYTES),
+                "JSON text",
+                "{}",
+                "",
+                "UTF-8 JSON other than the literal null."),
+        JSON_OBJECT("json-object", Category.TEXT, scalar(BYTES), "JSON text", "{}", "", "UTF-8 JSON object."),
         DECIMAL("decimal", Category.DECIMAL, struct("Scale", INT32).and("Unscaled", BYTES), "decimal", "19.99"),
         /** The nullable struct {@code {Value}}. */
         OPTIONAL("optional", Category.OPTIONAL, DECLARED),
@@ -188,6 +198,16 @@ public record LogicalType(
         /** Returns what is appended to a field's documentation. {@link Sentences} parses it, so it must not change. */
         String sentence() {
             return sentence;
+        }
+
+        /** Returns whether this is text that is encoded as UTF-8 bytes. */
+        public boolean isText() {
+            return category == Category.TEXT;
+        }
+
+        /** Returns whether this is text that must be JSON. */
+        public boolean isJson() {
+            return this == JSON || this == JSON_NON_NULL || this == JSON_OBJECT;
         }
 
         /** Returns whether this is a time that is encoded as a struct. */

@@ -5,6 +5,8 @@ import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
@@ -36,6 +38,12 @@ public final class ValidValues {
         return DefaultValues.parse((ScalarType) Layouts.valueType(field), chosen.toString());
     }
 
+    /** Returns a minimal value of a bytes field, which is empty unless it must be JSON. */
+    public static ByteBuffer bytes(FieldSchema field) {
+        Kind kind = LogicalType.of(field).kind();
+        return ByteBuffer.wrap(kind.isJson() ? kind.example().getBytes(StandardCharsets.UTF_8) : new byte[0]);
+    }
+
     /** Returns whether the field is an enum whose codec rejects every value that its type does not list. */
     public static boolean isClosedEnum(FieldSchema field) {
         LogicalType type = LogicalType.of(field);
@@ -54,7 +62,7 @@ public final class ValidValues {
 
     /**
      * Returns whether a codec rejects a struct of defaults unless this field is set. That holds for an enum without a
-     * default, case 0 of a union, and a struct that contains either and does not default to null.
+     * default, case 0 of a union, and, unless they default to null, a JSON value and a struct that contains any of these.
      */
     public static boolean isRequired(FieldSchema field, int version) {
         if (!field.isPresent(version)) {
@@ -64,9 +72,12 @@ public final class ValidValues {
         if (kind == Kind.UNION_CASE) {
             return field.tag() == 0;
         }
+        boolean defaultsToNull = field.isNullByDefault() && field.isNullable(version);
+        if (kind.isJson()) {
+            return field.type() instanceof ScalarType && !defaultsToNull;
+        }
         if (field.type() instanceof StructSchema struct) {
-            return !(field.isNullByDefault() && field.isNullable(version))
-                    && struct.fields().stream().anyMatch(part -> isRequired(part, version));
+            return !defaultsToNull && struct.fields().stream().anyMatch(part -> isRequired(part, version));
         }
         return field.type() instanceof ScalarType
                 && kind == Kind.ENUM

@@ -1,5 +1,6 @@
 package dev.wirecord.rejection;
 
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.StructPlan;
 import dev.wirecord.schema.FieldSchema;
@@ -35,6 +36,10 @@ record RequestShape(@Nullable StructPlan struct, @Nullable FieldPlan scalars) {
      * fields of the same name, such as offsets, have a meaning of their own there.
      */
     Optional<FieldPlan> sourceOf(FieldSchema target, boolean isFirst) {
+        if (LogicalType.of(target).kind().isJson()) {
+            // The request's bytes need not be JSON, and the runtime has no parser to check them.
+            return Optional.empty();
+        }
         if (scalars != null) {
             return Optional.of(scalars)
                     .filter(array -> isFirst && array.valueType().equals(target.type()));

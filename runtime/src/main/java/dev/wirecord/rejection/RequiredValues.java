@@ -5,6 +5,7 @@ import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the values of a new error response valid for enums, sealed interfaces, sets and maps. */
+/** Makes the values of a new error response valid for enums, sealed interfaces, sets, maps and JSON. */
 public final class RequiredValues {
 
     private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
@@ -36,10 +37,16 @@ public final class RequiredValues {
             if (value != null) {
                 fields.put(field.name(), distinct(field, valid(field, value)));
             } else if (!hasOtherCase && ValidValues.isRequired(field, version)) {
-                fields.put(field.name(), valid(field, field.struct() == null ? 0 : DEFAULTS));
+                fields.put(field.name(), required(field));
             }
         }
         return new FieldValues(fields, values.unknownTags());
+    }
+
+    private Object required(FieldSchema field) {
+        return field.type() == ScalarType.BYTES
+                ? ValidValues.bytes(field)
+                : valid(field, field.struct() == null ? 0 : DEFAULTS);
     }
 
     private static Object distinct(FieldSchema field, Object value) {

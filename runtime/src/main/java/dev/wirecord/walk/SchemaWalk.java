@@ -4,7 +4,6 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.Input;
 import dev.wirecord.logical.LogicalType;
-import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -73,7 +72,7 @@ public final class SchemaWalk {
     }
 
     private void scalar(FieldSchema field, ScalarType type, boolean compact, boolean nullable) {
-        if (type == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT)) {
+        if (type == ScalarType.BYTES && LogicalType.of(field).kind().isText()) {
             scalars.requireText(compact, nullable);
         }
         scalars.read(type, compact, nullable);

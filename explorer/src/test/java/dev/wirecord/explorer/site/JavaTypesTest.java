@@ -79,6 +79,18 @@ class JavaTypesTest {
                         .formatHex(ExampleMessage.body(registry, message(FieldSchema.array("Shapes", entry)), 0)));
     }
 
+    @Test
+    void examplesHaveValidJsonThatIsShownAsText() {
+        MessageSchema labeled =
+                message(FieldSchema.of("Labels", ScalarType.BYTES).about("[wirecord: json-object]"));
+        byte[] example = ExampleMessage.body(registry, labeled, 0);
+        MessageNode root = new Explainer(registry).body(labeled, 0, example).root();
+
+        assertEquals("037b7d00", HexFormat.of().formatHex(example));
+        assertTrue(root.walk().anyMatch(node -> node.text().contains("\"{}\"")));
+        assertTrue(AnswerText.of(registry, root, error -> error).contains("{}"));
+    }
+
     private static FieldSchemaBuilder status(String name) {
         return FieldSchema.of(name, ScalarType.INT8).about(CODES);
     }

@@ -4,6 +4,8 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -12,17 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A value with the {@code AsJson} adapter as UTF-8 JSON bytes. */
 public enum JsonConversion implements Conversion {
-    OBJECT("toWire", "fromWire"),
-    MAP("toWire", "mapFromWire"),
-    NODE("nodeToWire", "nodeFromWire");
+    OBJECT(Kind.JSON_NON_NULL, "toWire", "fromWire"),
+    MAP(Kind.JSON_OBJECT, "toWire", "mapFromWire"),
+    NODE(Kind.JSON, "nodeToWire", "nodeFromWire");
 
     private static final ClassName AS_JSON = ClassName.get("dev.wirecord.json", "AsJson");
     private static final ClassName JSON_NODE = ClassName.get("com.fasterxml.jackson.databind", "JsonNode");
 
+    private final Kind kind;
     private final String encoder;
     private final String decoder;
 
-    JsonConversion(String encoder, String decoder) {
+    JsonConversion(Kind kind, String encoder, String decoder) {
+        this.kind = kind;
         this.encoder = encoder;
         this.decoder = decoder;
     }
@@ -59,6 +63,11 @@ public enum JsonConversion implements Conversion {
     @Override
     public Optional<String> whyNoDefault(@Nullable String text) {
         return Optional.of("empty bytes are not valid JSON");
+    }
+
+    @Override
+    public LogicalType logicalType() {
+        return LogicalType.of(kind);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.wirecord.properties;
 
+import com.fasterxml.jackson.core.TreeNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.testing.compile.Compilation;
 import com.google.testing.compile.Compiler;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.AsJson;
 import dev.wirecord.processor.ProviderProcessor;
 import dev.wirecord.processor.SchemasProcessor;
 import java.io.File;
@@ -20,7 +23,12 @@ import javax.tools.JavaFileObject;
 /** Compiles as a user's build does, into memory. */
 final class Compilations {
 
-    private static final List<File> CLASS_PATH = List.of(home(KafkaMessage.class), home(MessageCodec.class));
+    private static final List<File> CLASS_PATH = List.of(
+            home(KafkaMessage.class),
+            home(MessageCodec.class),
+            home(AsJson.class),
+            home(JsonNode.class),
+            home(TreeNode.class));
 
     private Compilations() {}
 

@@ -50,7 +50,8 @@ final class SourceScalars {
         }
         FieldType wire = Layouts.valueType(field);
         // Without this check, a string field would store the base64.
-        boolean isBinary = (wire == ScalarType.BYTES || wire == ScalarType.RECORDS) && type.kind() != Kind.TEXT;
+        boolean isBinary = (wire == ScalarType.BYTES || wire == ScalarType.RECORDS)
+                && !type.kind().isText();
         Object bytes = value instanceof ByteBuffer buffer ? ScalarMappings.bytes(buffer) : value;
         if (isBinary && bytes instanceof byte[] array) {
             return TextNode.valueOf(Base64.getEncoder().encodeToString(array));

@@ -37,8 +37,19 @@ final class TimeMappings {
             case INSTANT, LOCAL_DATE_TIME ->
                 truncatesToMillis ? new ScalarMapping(Timestamp.builder(), TimeMappings::timestamp) : text(kind);
             case OFFSET_DATE_TIME, ZONED_DATE_TIME, DURATION -> text(kind);
-            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
-                throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            case PLAIN,
+                    ENUM,
+                    ERROR_CODE,
+                    FLOAT32,
+                    TEXT,
+                    JSON,
+                    JSON_NON_NULL,
+                    JSON_OBJECT,
+                    DECIMAL,
+                    OPTIONAL,
+                    MAP,
+                    UNION,
+                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 

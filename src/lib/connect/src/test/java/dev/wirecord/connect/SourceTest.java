@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.connect.Messages.Containers;
 import dev.wirecord.connect.Messages.Order;
 import dev.wirecord.connect.Messages.OrderKey;
 import dev.wirecord.connect.Messages.Status;
 import dev.wirecord.connect.Messages.Times;
+import dev.wirecord.json.AsJson;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -45,6 +49,19 @@ class SourceTest {
     private static final Order ORDER = new Order("ann", new BigDecimal("19.99"), PLACED, Status.PAID, 3, "");
 
     private final WirecordConverter orders = converter(Order.class);
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Labeled(@KafkaField(adapter = AsJson.class) Map<String, Object> labels) {}
+
+    @Test
+    void jsonValuesAreValidatedStrings() {
+        WirecordConverter converter = converter(Labeled.class);
+        byte[] stored = bytes(new Labeled(Map.of("a", 1)));
+
+        assertEquals("{\"a\":1}", ((Struct) converter.toConnectData("t", stored).value()).get("labels"));
+        assertArrayEquals(stored, converter.fromConnectData("t", null, Map.of("labels", "{ \"a\": 1 }")));
+        assertTrue(failure(converter, Map.of("labels", "[]")).contains("must be an object"));
+    }
 
     @Test
     void writesAStructWithTheSourcesOwnSchema() {

@@ -14,11 +14,14 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests generated codecs with {@link AsJson} fields. */
 class AsJsonFieldsTest {
@@ -55,6 +58,42 @@ class AsJsonFieldsTest {
         assertEquals(
                 Optional.of("arguments[0]"),
                 assertThrows(MalformedMessageException.class, () -> CODEC.decodeWithVersion(malformed))
+                        .fieldPath());
+    }
+
+    @Test
+    void convertersShowTheValueAsText() {
+        String json = """
+    {"headers":"{\\"a\\":1}","arguments":["\\"x\\"","2.5"],"result":"null"}""";
+
+        assertEquals(json, WirecordJson.of(CODEC).toJson(CALL, 0));
+        assertEquals(CALL, WirecordJson.of(CODEC).fromJson(json, 0));
+    }
+
+    @Test
+    void theSchemaAloneGivesTheCodecsBytes() {
+        String json = """
+    {"headers": "{ \\"b\\": 1e3, \\"a\\": 1 }", "arguments": [], "result": null}""";
+        Call call = new Call(Map.of("a", 1, "b", new BigDecimal("1E+3")), List.of(), null);
+
+        assertArrayEquals(
+                CODEC.encodeWithVersion(call, 0), SchemaJson.of(CODEC.schema()).fromJson(json, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    headers      | {"headers": "[]", "arguments": [], "result": null}
+    headers      | {"headers": {}, "arguments": [], "result": null}
+    arguments[0] | {"headers": "{}", "arguments": ["null"], "result": null}
+    result       | {"headers": "{}", "arguments": [], "result": ""}
+    result       | {"headers": "{}", "arguments": []}
+    """)
+    void theSchemaAloneRejectsInvalidValues(String path, String json) {
+        SchemaJson stored = SchemaJson.of(CODEC.schema());
+
+        assertEquals(
+                Optional.of(path),
+                assertThrows(WirecordJsonException.class, () -> stored.fromJson(json, 0))
                         .fieldPath());
     }
 

@@ -122,6 +122,9 @@ final class RandomMessages {
         if (kind == Kind.TEXT) {
             return LongText.toWire((String) scalar(ScalarType.STRING));
         }
+        if (kind.isJson()) {
+            return LongText.toWire(new RandomJson(chance).next(kind, edgeCases));
+        }
         if (logical.unknown() == Unknown.PRESERVED && edgeCases && chance.permille(300)) {
             return scalar((ScalarType) type);
         }

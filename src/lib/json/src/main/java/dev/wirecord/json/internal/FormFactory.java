@@ -179,12 +179,17 @@ final class FormFactory {
             case UUID -> new UuidForm();
             case STRING ->
                 new StringForm(type, isCompact, ValidValues.isClosedEnum(field) ? logical.names() : Set.of());
-            case BYTES, RECORDS ->
-                logical.kind() == Kind.TEXT
-                        ? new StringForm(type, isCompact, Set.of())
-                        : new BytesForm(type, isCompact);
+            case BYTES, RECORDS -> bytes(type, logical.kind(), isCompact);
             case INT8, INT16, UINT16, INT32, UINT32, INT64 -> integer(field, type, logical.kind());
         };
+    }
+
+    private static ScalarForm bytes(ScalarType type, Kind kind, boolean isCompact) {
+        if (!kind.isText()) {
+            return new BytesForm(type, isCompact);
+        }
+        StringForm text = new StringForm(type, isCompact, Set.of());
+        return kind.isJson() ? new JsonValueForm(text, kind) : text;
     }
 
     private IntegerForm integer(FieldSchema field, ScalarType type, Kind kind) {

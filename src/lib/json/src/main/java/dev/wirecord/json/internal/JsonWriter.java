@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.wirecord.explain.FieldDefaults;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.logical.LogicalType;
-import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -92,7 +91,7 @@ public final class JsonWriter {
             ((List<?>) value).forEach(element -> node.add(value(field, array.element(), element)));
             return node;
         }
-        return type == ScalarType.BYTES && LogicalType.is(field, Kind.TEXT)
+        return type == ScalarType.BYTES && LogicalType.of(field).kind().isText()
                 ? TextNode.valueOf(LongText.fromWire((ByteBuffer) value))
                 : scalar((ScalarType) type, value);
     }

@@ -116,8 +116,19 @@ public sealed interface TimeFormat {
                         Duration::toString,
                         parts -> TimeConversions.toDuration(longAt(parts, 0), intAt(parts, 1)),
                         duration -> List.of(duration.toSeconds(), (long) duration.toNanosPart()));
-            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
-                throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            case PLAIN,
+                    ENUM,
+                    ERROR_CODE,
+                    FLOAT32,
+                    TEXT,
+                    JSON,
+                    JSON_NON_NULL,
+                    JSON_OBJECT,
+                    DECIMAL,
+                    OPTIONAL,
+                    MAP,
+                    UNION,
+                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 

@@ -4,12 +4,13 @@ import dev.wirecord.explorer.input.log.JavaValueText;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.util.Optional;
 
-/** Provides the example values of decimals and times, which depend on the type and not on the field's name. */
+/** Provides the example values of decimals, times and JSON, which depend on the type and not on the field's name. */
 final class JavaTypeExamples {
 
     private JavaTypeExamples() {}
@@ -17,6 +18,9 @@ final class JavaTypeExamples {
     /** Returns the wire value of a field, or of one of its elements; empty for other types. */
     static Optional<Object> of(FieldSchema field) {
         Kind kind = LogicalType.of(field).kind();
+        if (kind.isJson()) {
+            return Optional.of(ValidValues.bytes(field));
+        }
         if (!JavaValueText.supports(kind)) {
             return Optional.empty();
         }

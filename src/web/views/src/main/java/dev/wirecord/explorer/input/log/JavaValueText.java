@@ -77,8 +77,19 @@ public final class JavaValueText {
             case LOCAL_DATE_TIME -> struct(Map.of("Seconds", localSecond(), "Nanos", nanos));
             case OFFSET_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "OffsetSeconds", offset));
             case ZONED_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "Zone", zone()));
-            case PLAIN, ENUM, ERROR_CODE, FLOAT32, TEXT, DECIMAL, OPTIONAL, MAP, UNION, UNION_CASE ->
-                throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            case PLAIN,
+                    ENUM,
+                    ERROR_CODE,
+                    FLOAT32,
+                    TEXT,
+                    JSON,
+                    JSON_NON_NULL,
+                    JSON_OBJECT,
+                    DECIMAL,
+                    OPTIONAL,
+                    MAP,
+                    UNION,
+                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 

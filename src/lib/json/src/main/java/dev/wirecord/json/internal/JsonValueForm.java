@@ -1,0 +1,54 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.io.Input;
+import dev.wirecord.logical.LogicalType.Kind;
+import org.jspecify.annotations.Nullable;
+
+/** An {@code AsJson} value as a string that contains its JSON. Input is normalized to the bytes that a codec writes. */
+final class JsonValueForm extends ScalarForm {
+
+    private final StringForm string;
+    private final Kind kind;
+
+    JsonValueForm(StringForm string, Kind kind) {
+        super(string.type);
+        this.string = string;
+        this.kind = kind;
+    }
+
+    @Override
+    boolean encodeText(String text, Encoding json) {
+        return string.encodeText(JsonValueWriter.write(parse(text)), json);
+    }
+
+    private @Nullable Object parse(String text) {
+        try {
+            if (kind == Kind.JSON_OBJECT) {
+                return JsonValueReader.readObject(text);
+            }
+            return kind == Kind.JSON_NON_NULL ? JsonValueReader.readNonNull(text) : JsonValueReader.read(text);
+        } catch (IllegalArgumentException e) {
+            throw Mismatch.of("the string " + JsonWords.quote(text), expected() + ": " + e.getMessage());
+        }
+    }
+
+    @Override
+    void decode(Decoding bytes) {
+        string.decode(bytes);
+    }
+
+    @Override
+    Object get(Input in) {
+        return string.get(in);
+    }
+
+    @Override
+    void put(BodyBuffer out, Object value) {
+        string.put(out, value);
+    }
+
+    @Override
+    String expected() {
+        return "a string that contains JSON, such as " + JsonWords.quote(kind.example());
+    }
+}
