@@ -17,7 +17,10 @@ module dev.wirecord.runtime {
     exports dev.wirecord.io;
     exports dev.wirecord.logical to
             dev.wirecord.connect,
+            dev.wirecord.console,
+            dev.wirecord.flink,
             dev.wirecord.json,
+            dev.wirecord.serde,
             dev.wirecord.testing,
             wirecord.processor;
     exports dev.wirecord.plan to

@@ -42,7 +42,8 @@ final class LookupErrors {
     static RuntimeException noRecord(Class<?> recordType, List<CodecProvider> found) {
         // The annotation has CLASS retention, so reflection cannot tell whether it is there.
         return new UnknownApiException("no codec for " + recordType.getName()
-                + ": check that it is a record annotated with @KafkaMessage and compiled with wirecord-processor"
+                + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
+                + " and compiled with wirecord-processor"
                 + (found == null
                         ? ", and that its codec or provider was added to this registry"
                         : whatMayBeMissing(found)));

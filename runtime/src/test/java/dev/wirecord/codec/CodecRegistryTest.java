@@ -79,7 +79,8 @@ class CodecRegistryTest {
         assertSame(data, registry.codec(One.class));
         assertUnknown(
                 "no codec for " + Two.class.getName()
-                        + ": check that it is a record annotated with @KafkaMessage and compiled with wirecord-processor"
+                        + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
+                        + " and compiled with wirecord-processor"
                         + ", and that its codec or provider was added to this registry",
                 () -> registry.codec(Two.class));
         assertUnknown("no message is named pingRequest", () -> registry.codec("pingRequest"));

@@ -134,7 +134,8 @@ class ProviderSearchTest {
                         .getMessage());
         assertEquals(
                 "no codec for " + PingRequest.class.getName()
-                        + ": check that it is a record annotated with @KafkaMessage and compiled with wirecord-processor"
+                        + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
+                        + " and compiled with wirecord-processor"
                         + "; no codec provider was found. They " + why,
                 assertThrows(UnknownApiException.class, () -> nothing.codec(PingRequest.class))
                         .getMessage());

@@ -254,4 +254,19 @@ class PrefixedValuesTest {
     void conflictingOptionsAreUsageErrors(String arguments, String error) {
         assertContains(run(bytes(SALE_JSON), arguments).expect(2).err(), error);
     }
+
+    @Test
+    void theDefaultRangeOfAnEventStartsAtVersion1(@TempDir Path directory) throws IOException {
+        assertEquals("000100\n", encodeEvent(directory, "0-2").expect(0).out());
+        assertContains(encodeEvent(directory, "2").expect(2).err(), "Specify a range such as 2+ with --version");
+    }
+
+    private static Run encodeEvent(Path directory, String versions) throws IOException {
+        Files.writeString(directory.resolve("Ping.json"), """
+                {"type": "data", "name": "Ping", "flexibleVersions": "0+", "fields": [],
+                 // [wirecord: event]
+                 "validVersions": "%s"}
+                """.formatted(versions));
+        return Run.withInput(bytes("{}"), "--schemas", directory.toString(), "encode", "Ping", "--prefixed");
+    }
 }

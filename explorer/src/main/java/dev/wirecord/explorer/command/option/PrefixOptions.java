@@ -5,6 +5,7 @@ import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.values.Delimiter;
 import dev.wirecord.explorer.values.JsonValues;
 import dev.wirecord.json.SchemaJson;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class PrefixOptions {
             names = "--prefixed",
             description = "Write a record value as the serde does: an int16 version, then the body. The input may have"
                     + " several JSON objects. --version may be a range such as 1+ or 1-2, of which the lowest version"
-                    + " that loses nothing is used; by default, the range of all versions.")
+                    + " that loses nothing is used; by default, 1+ for a @KafkaEvent and otherwise all versions.")
     private boolean prefixed;
 
     @Option(
@@ -52,7 +53,7 @@ public final class PrefixOptions {
     /** Returns the range that {@code --version} names; empty for a single version. */
     public Optional<Versions> range(MessageSchema schema, @Nullable String version) {
         if (version == null) {
-            return Optional.of(schema.versions());
+            return Optional.of(Events.defaultRange(schema, "--version").orElse(schema.versions()));
         }
         if (VersionNames.isLatest(version) || VersionNames.number(version).isPresent()) {
             return Optional.empty();

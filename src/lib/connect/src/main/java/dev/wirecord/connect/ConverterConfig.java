@@ -5,6 +5,7 @@ import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.WirecordJsonException;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.SchemaText;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.file.InvalidPathException;
@@ -59,7 +60,7 @@ final class ConverterConfig {
                         null,
                         Importance.MEDIUM,
                         "The version range that a source writes, such as 1+ or 1-2. Each value gets the lowest version"
-                                + " that loses nothing. The default is all versions of the schema.")
+                                + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions.")
                 .define(
                         DECIMAL_SCALE,
                         ConfigDef.Type.INT,
@@ -118,7 +119,9 @@ final class ConverterConfig {
     Versions versions(MessageSchema schema) {
         String text = (String) values.get(VERSION);
         try {
-            Versions range = text == null ? schema.versions() : Versions.parse(text);
+            Versions range = text == null
+                    ? Events.defaultRange(schema, "this config").orElse(schema.versions())
+                    : Versions.parse(text);
             schema.requireVersion(range.lowest());
             schema.requireVersion(range.isOpen() ? range.lowest() : range.highest());
             return range;

@@ -3,10 +3,12 @@ package dev.wirecord.console;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.WirecordJsonException;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -66,16 +68,17 @@ final class ConsoleConfig {
         }
     }
 
-    private Versions versions(String name, MessageSchema schema) {
+    private Supplier<Versions> versions(String name, MessageSchema schema) {
         Object value = configs.get(name);
         if (value == null) {
-            return schema.versions();
+            // Resolved on use, because the formatter and lines with _version need no default.
+            return () -> Events.defaultRange(schema, "the config " + name).orElse(schema.versions());
         }
         try {
             Versions range = Versions.parse(value.toString().strip());
             schema.requireVersion(range.lowest());
             schema.requireVersion(range.isOpen() ? range.lowest() : range.highest());
-            return range;
+            return () -> range;
         } catch (IllegalArgumentException | UnsupportedVersionException e) {
             throw new ConfigException(name, value, e.getMessage());
         }

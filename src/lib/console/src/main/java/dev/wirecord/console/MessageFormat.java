@@ -11,6 +11,7 @@ import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
 /** A stored message: its readable JSON, with the version in the member {@code _version}. */
 final class MessageFormat extends Format {
@@ -18,11 +19,11 @@ final class MessageFormat extends Format {
     private static final String VERSION = "_version";
 
     private final MessageSchema schema;
-    private final Versions defaultRange;
+    private final Supplier<Versions> defaultRange;
     private final BodyDecoder decoder;
     private final BodyEncoder encoder;
 
-    MessageFormat(MessageSchema schema, Versions defaultRange) {
+    MessageFormat(MessageSchema schema, Supplier<Versions> defaultRange) {
         MessageForms forms = new MessageForms(schema);
         this.schema = schema;
         this.defaultRange = defaultRange;
@@ -55,7 +56,7 @@ final class MessageFormat extends Format {
     @Override
     byte[] parseContent(JsonNode json) {
         JsonNode version = json instanceof ObjectNode object ? object.remove(VERSION) : null;
-        return encoder.encodeStored(JsonSource.of(json), version == null ? defaultRange : exactly(version));
+        return encoder.encodeStored(JsonSource.of(json), version == null ? defaultRange.get() : exactly(version));
     }
 
     private Versions exactly(JsonNode version) {

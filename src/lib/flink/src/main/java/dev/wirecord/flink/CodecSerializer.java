@@ -3,6 +3,7 @@ package dev.wirecord.flink;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.Serializable;
@@ -46,7 +47,10 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
 
     static <T> CodecSerializer<T> of(Class<T> recordType) {
         MessageCodec<T> codec = codecOf(recordType);
-        int lowest = codec.versions().lowest();
+        int lowest = Events.defaultRange(
+                        codec.schema(), "WirecordTypeInfo.of(recordType, versions) in the record's TypeInfoFactory")
+                .orElse(codec.versions())
+                .lowest();
         boolean isOnlyDraft = lowest == codec.versions().highest() && hasDraft(codec);
         return new CodecSerializer<>(codec, isOnlyDraft ? lowest + "-" + lowest : lowest + "+");
     }

@@ -23,6 +23,17 @@ public final class WirecordSerializationSchema<T> implements SerializationSchema
     }
 
     /**
+     * Returns a schema for a {@code @KafkaEvent}, as {@link #of(Class, String)} does with the range {@code "1+"}.
+     *
+     * @throws UnknownApiException if the class has no generated codec
+     * @throws IllegalArgumentException if the record is not a {@code @KafkaEvent}
+     * @throws UnsupportedVersionException if the event does not have version 1, or that version is a draft
+     */
+    public static <T> WirecordSerializationSchema<T> of(Class<T> recordType) {
+        return new WirecordSerializationSchema<>(WirecordSerializer.of(recordType));
+    }
+
+    /**
      * Returns a schema that writes each value in the lowest version of a range that loses nothing.
      *
      * @param versions a range such as {@code "0+"} or {@code "0-1"}, or a single version, as for {@link

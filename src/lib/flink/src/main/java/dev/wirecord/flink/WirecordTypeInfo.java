@@ -25,10 +25,10 @@ public final class WirecordTypeInfo<T> extends TypeInformation<T> {
 
     /**
      * Returns type information that writes each value in the record's lowest version that loses nothing. A draft version is
-     * excluded, unless the record has no other.
+     * excluded, unless the record has no other. For a {@code @KafkaEvent}, the range always starts at version 1.
      *
      * @throws UnknownApiException if the class has no generated codec
-     * @throws UnsupportedVersionException if the codec does not support version ranges
+     * @throws UnsupportedVersionException if the codec does not support version ranges, or an event lacks version 1
      */
     public static <T> WirecordTypeInfo<T> of(Class<T> recordType) {
         return new WirecordTypeInfo<>(CodecSerializer.of(recordType));

@@ -20,7 +20,8 @@ public final class WirecordTypeInfoFactory<T> extends TypeInfoFactory<T> {
     @SuppressWarnings("unchecked") // Flink passes the type that the factory is registered for.
     public TypeInformation<T> createTypeInfo(Type type, Map<String, TypeInformation<?>> genericParameters) {
         if (!(type instanceof Class<?> recordType)) {
-            throw new IllegalArgumentException("type must be a record annotated with @KafkaMessage, but was " + type);
+            throw new IllegalArgumentException(
+                    "type must be a record annotated with @KafkaMessage or @KafkaEvent, but was " + type);
         }
         return WirecordTypeInfo.of((Class<T>) recordType);
     }

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.logical.Events;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
@@ -40,7 +41,7 @@ final class SerdeConfigs {
 
     @SuppressWarnings("unchecked") // Only the user can make a client's type arguments match its configs.
     <T> MessageCodec<T> codec() {
-        Object value = required(classConfig, "the class name of a record annotated with @KafkaMessage");
+        Object value = required(classConfig, "the class name of a record annotated with @KafkaMessage or @KafkaEvent");
         Class<T> recordType = (Class<T>) ConfigDef.parseType(classConfig, value, ConfigDef.Type.CLASS);
         try {
             return codecOf(recordType);
@@ -51,6 +52,13 @@ final class SerdeConfigs {
 
     <T> ValueEncoder<T> encoder() {
         MessageCodec<T> codec = codec();
+        if (configs.get(versionConfig) == null && Events.isEvent(codec.schema())) {
+            try {
+                return ValueEncoder.ofEvent(codec, "this config");
+            } catch (UnsupportedVersionException e) {
+                throw invalid(versionConfig, null, e);
+            }
+        }
         Object value = required(
                 versionConfig,
                 "the version range to write, such as " + codec.versions().lowest() + "+, or to a single version; "
@@ -70,7 +78,7 @@ final class SerdeConfigs {
         return value;
     }
 
-    private static ConfigException invalid(String name, Object value, RuntimeException cause) {
+    private static ConfigException invalid(String name, @Nullable Object value, RuntimeException cause) {
         ConfigException error = new ConfigException(name, value, cause.getMessage());
         error.initCause(cause);
         return error;

@@ -1,6 +1,7 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.Versions;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
@@ -21,6 +22,16 @@ final class ValueEncoder<T> {
         this.versions = versions;
         this.fixedVersion = fixedVersion;
         this.versionChoice = versionChoice;
+    }
+
+    /** Creates an encoder for the default range of an event; {@code setting} names the alternative in errors. */
+    static <T> ValueEncoder<T> ofEvent(MessageCodec<T> codec, String setting) {
+        Objects.requireNonNull(codec, "codec must not be null");
+        Versions range = Events.defaultRange(codec.schema(), setting)
+                .orElseThrow(() -> new IllegalArgumentException(codec.name()
+                        + " is not a @KafkaEvent, so it has no default version range. Specify a range such as "
+                        + codec.versions().lowest() + "+ with " + setting));
+        return of(codec, range.toString());
     }
 
     static <T> ValueEncoder<T> of(MessageCodec<T> codec, int version) {

@@ -14,11 +14,12 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@link #of(Class, String)},
+ * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@code of},
  * or name this class in a client's configs together with the configs below. Thread-safe and serializable.
  *
- * <p>The versions to write have no default. With a range, a value that uses no new field keeps its bytes when the record
- * gains a version: old readers still read it, keys keep their partition, and joins keep matching.
+ * <p>The versions to write default to {@code "1+"} for a {@code @KafkaEvent}, and are required for any other record. With a
+ * range, a value that uses no new field keeps its bytes when the record gains a version: old readers still read it, keys
+ * keep their partition, and joins keep matching.
  *
  * @param <T> the record
  */
@@ -29,13 +30,13 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     /** The config for the record class of keys: a {@code Class} or its name. */
     public static final String KEY_CLASS_CONFIG = "wirecord.key.class";
 
-    /** The config for the version range or single version in which keys are written. Deserializers do not need it. */
+    /** The config for the version range or single version in which keys are written. Events and deserializers do not need it. */
     public static final String KEY_VERSION_CONFIG = "wirecord.key.version";
 
     /** The config for the record class of values: a {@code Class} or its name. */
     public static final String VALUE_CLASS_CONFIG = "wirecord.value.class";
 
-    /** The config for the version range or single version in which values are written. Deserializers do not need it. */
+    /** The config for the version range or single version in which values are written. Events and deserializers do not need it. */
     public static final String VALUE_VERSION_CONFIG = "wirecord.value.version";
 
     private final WirecordSerializer<T> serializer;
@@ -49,6 +50,27 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     private WirecordSerde(WirecordSerializer<T> serializer, WirecordDeserializer<T> deserializer) {
         this.serializer = serializer;
         this.deserializer = deserializer;
+    }
+
+    /**
+     * Returns a serde for a {@code @KafkaEvent}, as {@link #of(Class, String)} does with the range {@code "1+"}.
+     *
+     * @throws UnknownApiException if the class has no generated codec
+     * @throws IllegalArgumentException if the record is not a {@code @KafkaEvent}
+     * @throws UnsupportedVersionException if the event does not have version 1, or that version is a draft
+     */
+    public static <T> WirecordSerde<T> of(Class<T> recordType) {
+        return of(SerdeConfigs.codecOf(recordType));
+    }
+
+    /**
+     * Returns a serde as {@link #of(Class)} does, without a {@code ServiceLoader} lookup.
+     *
+     * @throws IllegalArgumentException if the record is not a {@code @KafkaEvent}
+     * @throws UnsupportedVersionException if the event does not have version 1, or that version is a draft
+     */
+    public static <T> WirecordSerde<T> of(MessageCodec<T> codec) {
+        return new WirecordSerde<>(WirecordSerializer.of(codec), WirecordDeserializer.of(codec));
     }
 
     /**

@@ -53,6 +53,28 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     }
 
     /**
+     * Returns a serializer for a {@code @KafkaEvent}, as {@link #of(Class, String)} does with the range {@code "1+"}.
+     *
+     * @throws UnknownApiException if the class has no generated codec
+     * @throws IllegalArgumentException if the record is not a {@code @KafkaEvent}
+     * @throws UnsupportedVersionException if the event does not have version 1, or that version is a draft
+     */
+    public static <T> WirecordSerializer<T> of(Class<T> recordType) {
+        return of(SerdeConfigs.codecOf(recordType));
+    }
+
+    /**
+     * Returns a serializer as {@link #of(Class)} does, without a {@code ServiceLoader} lookup.
+     *
+     * @throws IllegalArgumentException if the record is not a {@code @KafkaEvent}
+     * @throws UnsupportedVersionException if the event does not have version 1, or that version is a draft
+     */
+    public static <T> WirecordSerializer<T> of(MessageCodec<T> codec) {
+        return new WirecordSerializer<>(
+                ValueEncoder.ofEvent(codec, "of(.., versions)"), /* passesBytesThrough= */ false);
+    }
+
+    /**
      * Returns a serializer that writes each value in the lowest version of a range that loses nothing.
      *
      * @param versions as for {@link WirecordSerde#of(Class, String)}

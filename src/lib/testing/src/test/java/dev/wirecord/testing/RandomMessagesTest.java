@@ -20,7 +20,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,17 +84,14 @@ class RandomMessagesTest {
         assertAllValid(Distinct.class);
     }
 
-    private static <T> List<T> assertAllValid(Class<T> type) {
+    private static <T> void assertAllValid(Class<T> type) {
         MessageCodec<T> codec = CodecRegistry.load().codec(type);
         int version = codec.versions().highest();
         RandomMessages messages = new RandomMessages(codec.schema(), version, 0);
-        List<T> values = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             byte[] bytes = ValueWriter.write(codec.schema(), version, messages.next());
             T value = assertDoesNotThrow(() -> codec.at(version).decode(bytes));
             assertDoesNotThrow(() -> codec.at(version).encode(value));
-            values.add(value);
         }
-        return values;
     }
 }

@@ -4,6 +4,7 @@ import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
+import dev.wirecord.logical.Events;
 import dev.wirecord.schema.MessageSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,8 +97,8 @@ public final class Site {
     /** Only custom messages have a description: the comments of Kafka's schemas are notes about versions. */
     private String version(VersionPage page) {
         List<MessageSchema> documented = page.subject().messages().stream()
-                .filter(message ->
-                        customNames.contains(message.name()) && !message.about().isBlank())
+                .filter(message -> customNames.contains(message.name())
+                        && !Events.documentation(message).isBlank())
                 .toList();
         return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented));
     }

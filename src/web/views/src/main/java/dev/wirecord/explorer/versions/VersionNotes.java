@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.versions;
 
+import dev.wirecord.logical.Events;
 import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class VersionNotes {
     /** All that the comments say, in pieces that begin where they speak of other versions. */
     public static List<String> all(MessageSchema message) {
         return NEXT_NOTE
-                .splitAsStream(message.about())
+                .splitAsStream(Events.documentation(message))
                 .map(note -> note.strip().replaceAll("\\s+", " "))
                 .toList();
     }
