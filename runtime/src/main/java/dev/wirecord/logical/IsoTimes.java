@@ -49,6 +49,7 @@ public final class IsoTimes {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
+                    URI,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,

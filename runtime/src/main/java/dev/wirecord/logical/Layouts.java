@@ -34,7 +34,8 @@ public final class Layouts {
         }
         FieldType value = valueType(field);
         return switch (type.kind().category()) {
-            case PLAIN -> true;
+            case PLAIN ->
+                type.kind() == LogicalType.Kind.PLAIN || type.kind().layout().matches(value);
             case ENUM ->
                 type.codes().isEmpty()
                         ? value == ScalarType.STRING && !type.names().isEmpty()

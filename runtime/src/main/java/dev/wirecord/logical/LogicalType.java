@@ -110,6 +110,8 @@ public record LogicalType(
                 "2026-01-01T10:30+01:00[Europe/Paris]"),
         /** The nanoseconds are never negative: -0.25 s is -1 s and 750,000,000 ns. */
         DURATION("duration", Category.TIME, SECONDS_AND_NANOS, "Duration", "PT30S"),
+        /** A string that {@code java.net.URI} can parse. */
+        URI("uri", Category.PLAIN, scalar(STRING), "URI", "https://example.com/orders/17", "", "URI."),
         TEXT("text", Category.TEXT, scalar(BYTES), "string", "", "", "UTF-8 text."),
         JSON("json", Category.TEXT, scalar(BYTES), "JSON text", "{}", "", "UTF-8 JSON."),
         JSON_NON_NULL(

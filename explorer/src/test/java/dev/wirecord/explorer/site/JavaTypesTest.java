@@ -91,6 +91,17 @@ class JavaTypesTest {
         assertTrue(AnswerText.of(registry, root, error -> error).contains("{}"));
     }
 
+    @Test
+    void examplesHaveValidUris() {
+        MessageSchema linked =
+                message(FieldSchema.of("ErrorMessage", ScalarType.STRING).about("[wirecord: uri]"));
+        MessageNode root = new Explainer(registry)
+                .body(linked, 0, ExampleMessage.body(registry, linked, 0))
+                .root();
+
+        assertTrue(root.walk().anyMatch(node -> node.text().contains("https://example.com/")));
+    }
+
     private static FieldSchemaBuilder status(String name) {
         return FieldSchema.of(name, ScalarType.INT8).about(CODES);
     }

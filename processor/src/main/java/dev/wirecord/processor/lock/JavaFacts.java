@@ -35,6 +35,7 @@ record JavaFacts(boolean retired, Container container, Kind kind, List<String> a
     /** Returns whether a kind rounds, normalizes or restricts its plain type, so that replacing either is reported. */
     static boolean isStrict(Kind kind) {
         return kind == Kind.FLOAT32
+                || kind == Kind.URI
                 || kind == Kind.DECIMAL
                 || kind == Kind.UNION
                 || kind == Kind.ERROR_CODE

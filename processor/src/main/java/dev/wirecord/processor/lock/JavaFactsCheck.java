@@ -104,8 +104,9 @@ final class JavaFactsCheck {
             String edit = now == Kind.ERROR_CODE ? "became" : "is no longer";
             note(site, edit + " a KafkaError, which replaces unknown codes with UNKNOWN_SERVER_ERROR");
         } else {
-            String reason =
-                    before.fields().isEmpty() ? "a float rounds the value" : "they do not accept the same values";
+            String reason = locked == Kind.FLOAT32 || now == Kind.FLOAT32
+                    ? "a float rounds the value"
+                    : "they do not accept the same values";
             reject(site, "Java type", describe(locked, before), describe(now, before), reason);
         }
     }
@@ -121,7 +122,7 @@ final class JavaFactsCheck {
         if (kind != Kind.PLAIN) {
             return kind.keyword();
         }
-        return field.fields().isEmpty() ? "float64" : "record";
+        return field.fields().isEmpty() ? field.type().replace("[]", "") : "record";
     }
 
     private void note(FieldSite site, String what) {

@@ -20,7 +20,8 @@ record LockedMeaning(
     /** Returns whether a kind is a meaning. The others follow from the layout, or are {@link JavaFacts}. */
     static boolean isRecorded(Kind kind) {
         return switch (kind.category()) {
-            case PLAIN, FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
+            case PLAIN -> kind != Kind.PLAIN;
+            case FLOAT32, DECIMAL, OPTIONAL, MAP, UNION_CASE -> false;
             case ENUM, UNION, ERROR_CODE, TIME, TEXT -> true;
         };
     }

@@ -41,6 +41,7 @@ final class TimeMappings {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
+                    URI,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,

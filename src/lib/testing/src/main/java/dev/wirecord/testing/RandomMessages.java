@@ -43,6 +43,14 @@ final class RandomMessages {
     private static final int VALUE_BUDGET = 200;
     private static final List<KafkaError> ERRORS = List.of(KafkaError.values());
 
+    private static final List<String> URI_PREFIXES = List.of(
+            "https://example.com/",
+            "http://user@[::1]:8080/a%20b/../\u00e4?q=1&r=",
+            "urn:example:",
+            "file:///",
+            "../",
+            "#",
+            "");
     private static final String PUNCTUATION = "&<>,;:/.%+=|_#'\"\\\n\t";
 
     private final MessageSchema schema;
@@ -118,6 +126,9 @@ final class RandomMessages {
         }
         if (kind == Kind.TIME_NANOS) {
             return type == ScalarType.UINT32 ? scalar(ScalarType.UINT32) : times.nanoOfDay();
+        }
+        if (kind == Kind.URI) {
+            return (edgeCases ? chance.of(URI_PREFIXES) : URI_PREFIXES.get(0)) + word();
         }
         if (kind == Kind.TEXT) {
             return LongText.toWire((String) scalar(ScalarType.STRING));

@@ -178,7 +178,9 @@ final class FormFactory {
             case FLOAT64 -> new FloatForm(logical.kind() == Kind.FLOAT32);
             case UUID -> new UuidForm();
             case STRING ->
-                new StringForm(type, isCompact, ValidValues.isClosedEnum(field) ? logical.names() : Set.of());
+                logical.kind() == Kind.URI
+                        ? new UriForm(isCompact)
+                        : new StringForm(type, isCompact, ValidValues.isClosedEnum(field) ? logical.names() : Set.of());
             case BYTES, RECORDS -> bytes(type, logical.kind(), isCompact);
             case INT8, INT16, UINT16, INT32, UINT32, INT64 -> integer(field, type, logical.kind());
         };

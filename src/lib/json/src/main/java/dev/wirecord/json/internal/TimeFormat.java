@@ -120,6 +120,7 @@ public sealed interface TimeFormat {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
+                    URI,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,

@@ -10,7 +10,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.util.Optional;
 
-/** Provides the example values of decimals, times and JSON, which depend on the type and not on the field's name. */
+/** Provides the example values of decimals, times, URIs and JSON, which depend on the type and not on the field's name. */
 final class JavaTypeExamples {
 
     private JavaTypeExamples() {}
@@ -18,6 +18,9 @@ final class JavaTypeExamples {
     /** Returns the wire value of a field, or of one of its elements; empty for other types. */
     static Optional<Object> of(FieldSchema field) {
         Kind kind = LogicalType.of(field).kind();
+        if (kind == Kind.URI) {
+            return Optional.of(kind.example());
+        }
         if (kind.isJson()) {
             return Optional.of(ValidValues.bytes(field));
         }

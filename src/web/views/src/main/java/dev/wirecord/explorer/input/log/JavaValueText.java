@@ -81,6 +81,7 @@ public final class JavaValueText {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
+                    URI,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,
