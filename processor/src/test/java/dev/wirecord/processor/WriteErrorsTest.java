@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class WriteErrorsTest {
 
     private static final String FIELD_ADVICE =
-            "; set a value, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+            "; set a value, or declare @KafkaField(nullable = \"0+\"). That changes the wire format,"
                     + " so if the field is released, add a new nullable field instead";
     private static final String ELEMENT_ADVICE = "; elements must not be null, so remove or replace it";
 

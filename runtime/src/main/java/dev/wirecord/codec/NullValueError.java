@@ -47,10 +47,8 @@ final class NullValueError {
             return "use an empty optional";
         }
         return (field.type() instanceof ArrayType ? "set a value, which may be empty, or " : "set a value, or ")
-                + (Events.isEvent(message)
-                        ? "remove `nullable = \"none\"`"
-                        : "declare the field with `nullable = \"0+\"`")
-                + (losesDefault(field, type.kind()) ? " and remove its `defaultValue`" : "")
+                + (Events.isEvent(message) ? "remove nullable = \"none\"" : "declare @KafkaField(nullable = \"0+\")")
+                + (losesDefault(field, type.kind()) ? " and remove its defaultValue" : "")
                 + ". That changes the wire format, so if the field is released, add a new nullable field instead";
     }
 

@@ -51,7 +51,7 @@ class BoxedTest {
     @Test
     void nullNamesTheFieldAndTheAttribute() {
         assertEquals(
-                "Snake v0: lineItems[1].unitPrice is null; set a value, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+                "Snake v0: lineItems[1].unitPrice is null; set a value, or declare @KafkaField(nullable = \"0+\"). That changes the wire format,"
                         + " so if the field is released, add a new nullable field instead",
                 invalid(new Snake(List.of(new Item(1L), new Item(null)), new UUID(0, 0)), 0)
                         .getMessage());

@@ -140,7 +140,7 @@ class CollectionsTest {
                 "Names v0, all[0]: element must not be null; remove or replace it",
                 invalid(new Names(Collections.singleton(null)), 0).getMessage());
         assertEquals(
-                "Names v0: all is null; set a value, which may be empty, or declare the field with `nullable = \"0+\"`. That changes the wire format,"
+                "Names v0: all is null; set a value, which may be empty, or declare @KafkaField(nullable = \"0+\"). That changes the wire format,"
                         + " so if the field is released, add a new nullable field instead",
                 invalid(new Names(null), 0).getMessage());
     }

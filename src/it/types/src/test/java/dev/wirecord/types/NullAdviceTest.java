@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the fix that the error for a null names, and that the fix works. */
 class NullAdviceTest {
 
-    private static final String DECLARE = "declare the field with `nullable = \"0+\"`";
+    private static final String DECLARE = "declare @KafkaField(nullable = \"0+\")";
     private static final String RELEASED =
             ". That changes the wire format, so if the field is released, add a new nullable field instead";
 
@@ -117,7 +117,7 @@ class NullAdviceTest {
 
     @Test
     void aNullableNumberOrEnumHasNoOtherDefault() {
-        String advice = "set a value, or " + DECLARE + " and remove its `defaultValue`" + RELEASED;
+        String advice = "set a value, or " + DECLARE + " and remove its defaultValue" + RELEASED;
         assertAdvice("retries", advice, valid().retries(null));
         assertAdvice("start", advice, valid().start(null));
     }
