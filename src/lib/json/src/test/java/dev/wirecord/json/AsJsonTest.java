@@ -174,7 +174,7 @@ class AsJsonTest {
     }
 
     static Stream<Arguments> invalidValues() {
-        Map<String, Object> duplicates = new TreeMap<>((left, right) -> 1);
+        Map<String, Object> duplicates = new TreeMap<>((unusedLeft, unusedRight) -> 1);
         List.of(1, 2).forEach(value -> duplicates.put("k", value));
         return Stream.of(
                 arguments("must be finite, but was NaN", Double.NaN),
