@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.Ranges;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.schema.Versions;

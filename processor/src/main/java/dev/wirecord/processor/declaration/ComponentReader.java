@@ -1,9 +1,11 @@
 package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.WireType;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Objects;
@@ -15,10 +17,15 @@ final class ComponentReader {
 
     private final ReadContext context;
     private final TypeReader types;
+    private final Versions versions;
+    private final Versions flexible;
 
-    ComponentReader(ReadContext context, TypeReader types) {
+    /** Creates a reader for the components of a message with these versions and flexible versions. */
+    ComponentReader(ReadContext context, TypeReader types, Versions versions, Versions flexible) {
         this.context = context;
         this.types = types;
+        this.versions = versions;
+        this.flexible = flexible;
     }
 
     FieldDeclaration read(RecordComponentElement component, ParamDocs docs) {
@@ -35,8 +42,10 @@ final class ComponentReader {
         TypeUse use = new TypeUse(field, kafkaName.value(), annotation);
         JavaType read =
                 types.withAdapter(annotation, component.asType(), reader -> reader.read(component.asType(), use));
-        if (read.isOptionalIfNullable()
-                && !annotation.text("nullable", "none").value().equals("none")) {
+        FieldRanges ranges = new FieldRanges(annotation, versions, flexible);
+        Located<String> nullable = annotation.text("nullable", "none");
+        Located<String> defaultValue = annotation.text("defaultValue", null);
+        if (read.isOptionalIfNullable() && !nullable.value().equals("none")) {
             read = types.optional(read.name(), read, use);
         }
         // One compiler has the annotations of the type at the component, another at the field.
@@ -48,12 +57,14 @@ final class ComponentReader {
                 type,
                 type.struct(),
                 kafkaName,
-                versions(annotation),
-                annotation.text("flexible", null),
-                annotation.text("tagged", null),
+                ranges.versions(),
+                ranges.flexible(),
+                ranges.tagged(),
                 annotation.number("tag", -1),
-                nullable(annotation, type, use),
-                defaultValue(annotation, type, use),
+                type.isOptional()
+                        ? nullableOfOptional(nullable, ranges, type, use)
+                        : ranges.nullable(nullable, "null".equals(defaultValue.value()) && !isRecords(type, use)),
+                defaultValue(defaultValue, type, use),
                 annotation.flag("ignorable").value(),
                 annotation.flag("mapKey"),
                 use.wireType(),
@@ -64,11 +75,9 @@ final class ComponentReader {
                         : type.conversion().logicalType());
     }
 
-    /** Returns the field's versions. As in Kafka's schemas, a field with {@code tagged} alone exists in just those. */
-    private static Located<String> versions(AnnotationReader annotation) {
-        Located<String> versions = annotation.text("versions", "0+");
-        Located<String> tagged = annotation.text("tagged", null);
-        return !versions.written() && tagged.written() ? tagged : versions;
+    /** Returns whether the field holds record batches, which are null by default whatever their nullable versions. */
+    private static boolean isRecords(JavaType type, TypeUse use) {
+        return type.carrier() == Carrier.RECORDS || use.wireType().value() == WireType.RECORDS;
     }
 
     private void checkAbsent(JavaType type, TypeUse use) {
@@ -86,32 +95,21 @@ final class ComponentReader {
         }
     }
 
-    private Located<String> nullable(AnnotationReader annotation, JavaType type, TypeUse use) {
-        Located<String> written = annotation.text("nullable", "none");
-        if (!type.isOptional()) {
-            return written;
-        }
-        String versions = versions(annotation).value();
-        String onWire = type.isFixedSize() ? "none" : versions;
+    private Located<String> nullableOfOptional(
+            Located<String> written, FieldRanges ranges, JavaType type, TypeUse use) {
+        String all = ranges.versions().value();
+        String onWire = type.isFixedSize() ? "none" : all;
         if (!type.conversion().isNullWhenEmpty()) {
-            return implied("nullable", written, onWire, use);
+            boolean isRepeated = onWire.equals(written.value()) || (!type.isFixedSize() && ranges.isCoveredBy(written));
+            return implied("nullable", written, isRepeated, onWire, use);
         }
-        if (!covers(written.value(), versions)) {
-            context.report(written.anchor(), TypeProblem.NULLABLE_PARTIAL, use.component(), versions);
+        if (written.written() && !ranges.isCoveredBy(written)) {
+            context.report(written.anchor(), TypeProblem.NULLABLE_PARTIAL, use.component(), all);
         }
         return new Located<>(onWire, written.anchor(), false);
     }
 
-    private static boolean covers(String range, String other) {
-        try {
-            return Versions.parse(range).contains(Versions.parse(other));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    private Located<String> defaultValue(AnnotationReader annotation, JavaType type, TypeUse use) {
-        Located<String> written = annotation.text("defaultValue", null);
+    private Located<String> defaultValue(Located<String> written, JavaType type, TypeUse use) {
         if (type.conversion().isNullWhenEmpty()) {
             String empty = type.conversion().emptyText().orElseThrow();
             if (written.written() && !List.of("null", empty).contains(written.value())) {
@@ -120,8 +118,8 @@ final class ComponentReader {
             return new Located<>(empty, written.anchor(), false);
         }
         if (type.isOptional()) {
-            return implied(
-                    "defaultValue", written, type.conversion().emptyText().orElseThrow(), use);
+            String empty = type.conversion().emptyText().orElseThrow();
+            return implied("defaultValue", written, empty.equals(written.value()), empty, use);
         }
         String text = written.value();
         if (text == null || text.isEmpty() || (text.equals("null") && !type.isFixedSize())) {
@@ -141,9 +139,8 @@ final class ComponentReader {
     }
 
     /** Returns an attribute that an optional determines. It may be repeated, as it is in a field that was not optional before. */
-    private Located<String> implied(String attribute, Located<String> written, String value, TypeUse use) {
-        boolean isRepeated = value.equals(written.value())
-                || ("0+".equals(written.value()) && attribute.equals("nullable") && !value.equals("none"));
+    private Located<String> implied(
+            String attribute, Located<String> written, boolean isRepeated, String value, TypeUse use) {
         if (written.written() && !isRepeated) {
             context.report(written.anchor(), TypeProblem.OPTIONAL_ATTRIBUTE, use.component(), attribute);
         }

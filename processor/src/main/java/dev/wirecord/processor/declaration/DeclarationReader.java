@@ -4,8 +4,10 @@ import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,9 @@ public final class DeclarationReader {
 
     private final TypeElement root;
     private final ReadContext context;
+    private final AnnotationReader message;
+    private final Located<String> versions;
+    private final Located<String> flexible;
     private final SyntheticStructs synthetic;
     private final ComponentReader components;
     private final Map<TypeElement, StructDeclaration> structs = new HashMap<>();
@@ -31,12 +36,19 @@ public final class DeclarationReader {
     public DeclarationReader(Elements elements, Diagnostics diagnostics, TypeElement root) {
         this.root = root;
         this.context = new ReadContext(elements, diagnostics, root);
-        this.synthetic = new SyntheticStructs(
-                ClassName.get(root),
-                context.annotation(root, KafkaMessage.class)
-                        .text("flexible", "none")
-                        .value());
-        this.components = new ComponentReader(context, new TypeReader(context, synthetic, this::readRecord, null));
+        this.message = context.annotation(root, KafkaMessage.class);
+        this.versions = message.text("versions", "");
+        this.flexible = message.text("flexible", "none");
+        this.synthetic = new SyntheticStructs(ClassName.get(root), flexible.value());
+        // A struct without a message can occur only in its own versions.
+        Located<String> around = message.isPresent()
+                ? versions
+                : context.annotation(root, KafkaStruct.class).text("versions", "0+");
+        this.components = new ComponentReader(
+                context,
+                new TypeReader(context, synthetic, this::readRecord, null),
+                Ranges.read(around).orElse(Versions.ALL),
+                Ranges.read(flexible).orElse(Versions.NONE));
     }
 
     /** Where the annotation of that class stands on the element, which has it. */
@@ -51,13 +63,12 @@ public final class DeclarationReader {
 
     /** Reads a record with {@code @KafkaMessage}. */
     public MessageDeclaration readMessage() {
-        AnnotationReader message = context.annotation(root, KafkaMessage.class);
         return new MessageDeclaration(
                 readStruct(),
                 message.constant("type", MessageType.DATA),
                 message.number("apiKey", -1),
-                message.text("versions", ""),
-                message.text("flexible", "none"),
+                versions,
+                flexible,
                 message.texts("listeners", List.of()),
                 message.flag("latestVersionUnstable"),
                 readResponse(root));
