@@ -29,8 +29,10 @@ class Input {
             //               ^ [UnsupportedType] Optional<Locale> has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(Locale)` and `static Locale fromWire(W)` for a supported type W.
             TreeMap<String, Long> sorted,
             //                    ^ [UnsupportedType] TreeMap<String, Long> has no Kafka encoding. Use Map<String, Long>.
-            Collection<String> names,
-            //                 ^ [UnsupportedType] Collection<String> has no Kafka encoding. Use List<String>.
+            ArrayDeque<String> names,
+            //                 ^ [UnsupportedType] ArrayDeque<String> has no Kafka encoding. Use List<String>.
+            Collection<int[]> rows,
+            //                ^ [UnsupportedType] Collection<int[]> has no Kafka encoding. Use a record with one component in place of int[].
             Set<List<String>> paths,
             //                ^ [UnsupportedType] Set<List<String>> has no Kafka encoding. Use a record with one component in place of List<String>.
             Map<java.time.ZonedDateTime, Long> byTime,

@@ -5,6 +5,8 @@ import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.OpenEnum;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -112,6 +114,27 @@ public final class Conversions {
         if (unscaled.length > MAX_UNSCALED_BYTES) {
             throw new IllegalArgumentException(
                     "unscaled value must have at most " + MAX_UNSCALED_BYTES + " bytes, but had " + unscaled.length);
+        }
+    }
+
+    /** Returns the text of a URI, and rejects one that would be read as a different URI. */
+    public static String toText(URI value) {
+        String text = value.toString();
+        // resolve and relativize can return such a URI, for example the relative path "a:b".
+        if (!toUri(text).equals(value)) {
+            throw new IllegalArgumentException("URI must equal the result of parsing its text, but " + quote(text)
+                    + " is parsed into other components");
+        }
+        return text;
+    }
+
+    /** Parses a URI. */
+    @SuppressWarnings("UnusedException") // its message has the whole input, unescaped
+    public static URI toUri(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("invalid URI " + quote(text) + ": " + e.getReason());
         }
     }
 

@@ -48,6 +48,9 @@ public record AdapterNames(List<String> own, List<String> ofFirstMember) {
         if (conversion instanceof ArrayConversion array) {
             return array.element();
         }
+        if (conversion instanceof CollectionConversion collection) {
+            return collection.list();
+        }
         if (conversion instanceof SetConversion set) {
             return set.element();
         }

@@ -20,14 +20,20 @@ interface Adapter {
 
     /** Returns a type and those inside it that an adapter can convert, the outermost first. */
     static Stream<TypeMirror> candidates(TypeMirror type) {
+        return candidates(type, /* inCollection= */ true);
+    }
+
+    /** Returns the candidates, with or without the elements of a type that is declared as {@code Collection}. */
+    static Stream<TypeMirror> candidates(TypeMirror type, boolean inCollection) {
         List<? extends TypeMirror> inside = switch (TypeNames.qualified(type)) {
             case "java.util.List", "java.util.Set", "java.util.Map", "java.util.Optional" ->
                 ((DeclaredType) type).getTypeArguments();
+            case "java.util.Collection" -> inCollection ? ((DeclaredType) type).getTypeArguments() : List.of();
             default ->
                 type instanceof ArrayType array && !TypeReader.isEncodedAsIs(array)
                         ? List.of(array.getComponentType())
                         : List.of();
         };
-        return Stream.concat(Stream.of(type), inside.stream().flatMap(Adapter::candidates));
+        return Stream.concat(Stream.of(type), inside.stream().flatMap(each -> candidates(each, inCollection)));
     }
 }

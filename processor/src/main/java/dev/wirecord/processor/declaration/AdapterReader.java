@@ -39,7 +39,8 @@ final class AdapterReader implements Adapter {
         this.results = results;
         this.methods = staticMethods(adapter.value(), false);
         // Inherited methods do not add to the adapter's own matches, which would change the bytes of released records.
-        this.usesInherited = Adapter.candidates(component)
+        // Nor does an own match inside a Collection replace an inherited method that converts the whole Collection.
+        this.usesInherited = Adapter.candidates(component, /* inCollection= */ false)
                 .flatMap(type -> methods("toWire", type))
                 .noneMatch(this::isOwn);
     }

@@ -5,6 +5,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.ArrayConversion;
+import dev.wirecord.processor.conversion.CollectionConversion;
 import dev.wirecord.processor.conversion.ListConversion;
 import dev.wirecord.processor.conversion.MapConversion;
 import dev.wirecord.processor.conversion.Plain;
@@ -13,7 +14,7 @@ import dev.wirecord.processor.conversion.StructSetConversion;
 import dev.wirecord.processor.model.Carrier;
 import java.util.List;
 
-/** Maps lists, arrays, sets and maps to Kafka arrays, whose elements are neither arrays nor null. */
+/** Maps collections, arrays and maps to Kafka arrays, whose elements are neither arrays nor null. */
 final class CollectionTypes {
 
     private CollectionTypes() {}
@@ -39,15 +40,27 @@ final class CollectionTypes {
         return list.isSupported() ? list.convertedBy(new ArrayConversion(name, element.conversion())) : list;
     }
 
+    static JavaType collection(TypeName name, JavaType element) {
+        if (!element.isSupported() || !isElement(element)) {
+            return list(name, element);
+        }
+        JavaType list = listOf(element);
+        return list.convertedBy(new CollectionConversion(name, list.conversion()));
+    }
+
+    private static JavaType listOf(JavaType element) {
+        return list(
+                ParameterizedTypeName.get(
+                        ClassName.get(List.class), element.name().box()),
+                element);
+    }
+
     static JavaType set(TypeName name, JavaType element) {
         if (!element.isSupported()) {
             return element.within(name);
         }
         if (element.carrier() == Carrier.STRUCT && isElement(element)) {
-            JavaType list = list(
-                    ParameterizedTypeName.get(
-                            ClassName.get(List.class), element.name().box()),
-                    element);
+            JavaType list = listOf(element);
             return list.convertedBy(new StructSetConversion(name, list.conversion()));
         }
         if (!isKey(element)) {

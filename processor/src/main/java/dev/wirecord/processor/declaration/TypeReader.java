@@ -13,6 +13,7 @@ import dev.wirecord.processor.conversion.OpenEnumConversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.TimeConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
+import dev.wirecord.processor.conversion.UriConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
@@ -168,12 +169,14 @@ final class TypeReader {
             case "java.time.OffsetDateTime" -> TimeStructs.read(Form.OFFSET, use, synthetic);
             case "java.time.ZonedDateTime" -> TimeStructs.read(Form.ZONED, use, synthetic);
             case "dev.wirecord.type.OpenEnum" -> openEnum(type, use);
+            case "java.net.URI" -> scalar(new UriConversion());
             case "java.math.BigDecimal" -> synthetic.decimal(use);
             case "java.util.OptionalInt" -> optional(name, scalar(new Plain(TypeName.INT)), use);
             case "java.util.OptionalLong" -> optional(name, scalar(new Plain(TypeName.LONG)), use);
             case "java.util.OptionalDouble" -> optional(name, scalar(new Plain(TypeName.DOUBLE)), use);
             case "java.util.Optional" -> generic(type, use, value -> optional(name, value, use));
             case "java.util.List" -> generic(type, use, element -> CollectionTypes.list(name, element));
+            case "java.util.Collection" -> generic(type, use, element -> CollectionTypes.collection(name, element));
             case "java.util.Set" -> generic(type, use, element -> CollectionTypes.set(name, element));
             case "java.util.Map" ->
                 generic(

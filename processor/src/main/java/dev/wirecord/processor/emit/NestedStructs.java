@@ -2,6 +2,7 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
 import dev.wirecord.processor.conversion.ArrayConversion;
+import dev.wirecord.processor.conversion.CollectionConversion;
 import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.ListConversion;
 import dev.wirecord.processor.conversion.MapConversion;
@@ -135,6 +136,9 @@ final class NestedStructs {
     private static Conversion elementOf(Conversion collection) {
         if (collection instanceof StructSetConversion set) {
             return elementOf(set.list());
+        }
+        if (collection instanceof CollectionConversion any) {
+            return elementOf(any.list());
         }
         if (collection instanceof ListConversion list) {
             return list.element();

@@ -31,6 +31,7 @@ record CompiledMessage(Path directory, List<String> diagnostics) {
             import dev.wirecord.samples.manual.TypesPageTest.*;
             import dev.wirecord.type.*;
             import java.math.*;
+            import java.net.URI;
             import java.nio.*;
             import java.time.*;
             import java.util.*;

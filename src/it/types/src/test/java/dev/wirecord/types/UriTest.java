@@ -1,0 +1,65 @@
+package dev.wirecord.types;
+
+import static dev.wirecord.types.Codecs.assertBytes;
+import static dev.wirecord.types.Codecs.codec;
+import static dev.wirecord.types.Codecs.invalid;
+import static dev.wirecord.types.Codecs.malformed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.logical.LogicalType;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UriTest {
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Link(@KafkaField(defaultValue = "urn:none") URI target, List<URI> mirrors) {}
+
+    static final class Ports {
+        static int toWire(URI uri) {
+            return uri.getPort();
+        }
+
+        static URI fromWire(int port) {
+            return URI.create("tcp://host:" + port);
+        }
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Adapted(@KafkaField(adapter = Ports.class) URI target) {}
+
+    @Test
+    void hasTheBytesOfItsText() {
+        assertBytes("0003 613a62 00000001 0003 2fc3a9", new Link(URI.create("a:b"), List.of(URI.create("/é"))), 0);
+        assertEquals(URI.create("urn:none"), new UriTest_LinkBuilder().build().target());
+        assertTrue(LogicalType.is(codec(Link.class).schema().fields().get(0), LogicalType.Kind.URI));
+    }
+
+    @Test
+    void anAdapterReplacesTheMapping() {
+        assertBytes("00002384", new Adapted(URI.create("tcp://host:9092")), 0);
+    }
+
+    @Test
+    void invalidTextIsQuotedWithoutControlCharacters() {
+        MalformedMessageException error = malformed(Link.class, 0, "0000 00000001 0003 611b62");
+        assertEquals("mirrors[0]", error.fieldPath().orElseThrow());
+        assertEquals(
+                "invalid URI \"a?b\": Illegal character in path",
+                error.getCause().getMessage());
+    }
+
+    @Test
+    void rejectsAUriThatWouldDecodeAsAnother() {
+        URI relative = URI.create("/dir/").relativize(URI.create("/dir/a:b"));
+        assertEquals("a:b", relative.getPath());
+        assertEquals(
+                "target", invalid(new Link(relative, List.of()), 0).fieldPath().orElseThrow());
+    }
+}
