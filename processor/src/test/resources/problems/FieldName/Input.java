@@ -12,6 +12,6 @@ class Input {
             //  ^ [FieldName] "Timeout$ms" is not a name that Kafka has for fields. Write `@KafkaField(name = "TimeoutMs")`.
             @KafkaField(name = "3rd party") int thirdParty,
             //                 ^ [FieldName] "3rd party" is not a name that Kafka has for fields. Write `name = "Name"`.
-            @KafkaField(versions = "1+") int größe) {}
-         // ^ [FieldName] "Größe" is not a name that Kafka has for fields. Write `name = "GrE"`.
+            @KafkaField(versions = "1+") int größe$) {}
+         // ^ [FieldName] "Grosse$" is not a name that Kafka has for fields. Write `name = "Grosse"`.
 }

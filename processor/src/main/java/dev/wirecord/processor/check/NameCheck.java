@@ -6,7 +6,6 @@ import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
-import dev.wirecord.schema.MessageType;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,8 +24,8 @@ final class NameCheck implements MessageCheck {
         for (StructDeclaration struct : Structs.of(message)) {
             check(struct, diagnostics);
             String name = struct.name().value();
-            boolean isApart =
-                    struct == message.body() && isNamedApart(message.type().value());
+            boolean isApart = struct == message.body()
+                    && MessageDeclaration.isNamedApart(message.type().value());
             StructDeclaration other = isApart ? null : structs.putIfAbsent(name, struct);
             if (other == null) {
                 other = classes.putIfAbsent(struct.className().canonicalName().toLowerCase(Locale.ROOT), struct);
@@ -51,11 +50,6 @@ final class NameCheck implements MessageCheck {
         // @KafkaStruct does not rename a message.
         StructDeclaration struct = one == message.body() ? other : one;
         return "Write `@KafkaStruct(name = ...)` on " + struct.className();
-    }
-
-    /** Whether Kafka calls the class of the message otherwise, so that a struct may have its name. */
-    private static boolean isNamedApart(MessageType type) {
-        return type == MessageType.REQUEST || type == MessageType.RESPONSE || type == MessageType.HEADER;
     }
 
     /** Whether a schema describes one struct twice, which its reader has reported. */

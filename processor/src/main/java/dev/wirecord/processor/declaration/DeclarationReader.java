@@ -8,9 +8,10 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
@@ -30,11 +31,13 @@ public final class DeclarationReader {
     private final Located<String> flexible;
     private final SyntheticStructs synthetic;
     private final ComponentReader components;
-    private final Map<TypeElement, StructDeclaration> structs = new HashMap<>();
+    private final Map<TypeElement, StructDeclaration> structs = new LinkedHashMap<>();
+    private final StructNames names;
 
     /** Creates a reader for one message or struct. It reports cycles, and Java types that cannot be mapped to fields. */
     public DeclarationReader(Elements elements, Diagnostics diagnostics, TypeElement root) {
         this.root = root;
+        this.names = new StructNames(root);
         this.context = new ReadContext(elements, diagnostics, root);
         this.message = context.annotation(root, KafkaMessage.class);
         this.versions = message.text("versions", "");
@@ -100,11 +103,22 @@ public final class DeclarationReader {
     /** Reads a record that occurs in a message, or could. */
     public StructDeclaration readStruct() {
         StructDeclaration struct = readRecord(root, SourceAnchor.at(root)).struct();
-        if (synthetic.reserve(structs.values())) {
+        boolean isRenamed = names.separate(inOneNamespace(struct));
+        if (synthetic.reserve(structs.values()) || isRenamed) {
             structs.clear();
             return readStruct();
         }
         return struct;
+    }
+
+    /** Returns the records that need different names, the root first. */
+    private List<StructDeclaration> inOneNamespace(StructDeclaration body) {
+        boolean isApart = MessageDeclaration.isNamedApart(
+                message.constant("type", MessageType.DATA).value());
+        return Stream.concat(
+                        isApart ? Stream.empty() : Stream.of(body),
+                        structs.values().stream().filter(struct -> struct != body))
+                .toList();
     }
 
     private JavaType readRecord(TypeElement element, SourceAnchor use) {
@@ -117,13 +131,12 @@ public final class DeclarationReader {
     private StructDeclaration declare(TypeElement element) {
         AnnotationReader struct = context.annotation(element, KafkaStruct.class);
         AnnotationReader message = context.annotation(element, KafkaMessage.class);
-        String simpleName = element.getSimpleName().toString();
         ParamDocs docs = ParamDocs.parse(context.elements().getDocComment(element));
         return new StructDeclaration(
                 element,
                 ClassName.get(element),
                 SourceAnchor.at(element),
-                (message.isPresent() ? message : struct).text("name", simpleName),
+                (message.isPresent() ? message : struct).text("name", names.of(element)),
                 struct.text("versions", "0+"),
                 struct.flag("common").value(),
                 element.getRecordComponents().stream()

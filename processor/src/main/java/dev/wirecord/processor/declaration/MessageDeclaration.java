@@ -24,4 +24,10 @@ public record MessageDeclaration(
         Located<String> flexible,
         Located<List<String>> listeners,
         Located<Boolean> latestVersionUnstable,
-        ResponseDeclaration response) {}
+        ResponseDeclaration response) {
+
+    /** Returns whether Kafka's generator adds a suffix to the class of such a message, so that a struct may have its name. */
+    public static boolean isNamedApart(MessageType type) {
+        return type == MessageType.REQUEST || type == MessageType.RESPONSE || type == MessageType.HEADER;
+    }
+}

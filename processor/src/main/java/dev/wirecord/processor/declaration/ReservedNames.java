@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import java.util.List;
 import java.util.Set;
 import javax.lang.model.SourceVersion;
 
@@ -26,6 +27,11 @@ final class ReservedNames {
 
     static boolean isStruct(String name) {
         return CLASSES.contains(name);
+    }
+
+    /** Returns a struct's name, and the class names that Kafka's generator uses for a request, response or keyed array. */
+    static List<String> generatedFor(String struct) {
+        return List.of(struct, struct + "Data", struct + "Collection");
     }
 
     static boolean isComponent(String name) {

@@ -40,11 +40,8 @@ final class SyntheticStructs {
     /** Reserves the names of the message's records. Returns true if one was already used, and the message must be read again. */
     boolean reserve(Collection<StructDeclaration> records) {
         for (StructDeclaration record : records) {
-            reserved.add(record.name().value());
+            reserved.addAll(ReservedNames.generatedFor(record.name().value()));
             reserved.add(record.className().simpleName());
-            // Kafka's generator names the classes for a request, a response and a keyed array this way.
-            reserved.addAll(
-                    List.of(record.name().value() + "Data", record.name().value() + "Collection"));
             unqualifiedClasses(record)
                     .filter(name -> name.endsWith(CLASS_SUFFIX))
                     .forEach(reserved::add);

@@ -29,9 +29,9 @@ final class TypeNames {
         return name.toString().replaceAll("\\b[a-z]\\w*\\.", "");
     }
 
-    /** Returns the schema name of a component: capitalized, and with each word of snake case capitalized. */
+    /** Returns the schema name of a component: in ASCII, and with each word of snake case capitalized. */
     static String fieldName(String component) {
-        String joined = Stream.of(component.split("_", -1))
+        String joined = Stream.of(AsciiNames.of(component).split("_", -1))
                 .filter(word -> !word.isEmpty())
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining());
