@@ -8,7 +8,7 @@ class Input {
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Order(
             char[] letters,
-            //     ^ [UnsupportedType] char[] has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(char)` and `static char fromWire(W)` for a supported type W.
+            //     ^ [UnsupportedType] char[] has no Kafka encoding. Use an adapter: a class X with `static W toWire(char)` and `static char fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
             List<Optional<String>> groups,
             //                     ^ [UnsupportedType] List<Optional<String>> has no Kafka encoding. Use a record with one component in place of Optional<String>.
             List<Map<String, String>> maps,
@@ -24,9 +24,11 @@ class Input {
             @SuppressWarnings("rawtypes") List raw,
             //                                 ^ [UnsupportedType] List has no Kafka encoding. Use List with the type of its elements.
             Object any,
-            //     ^ [UnsupportedType] Object has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(Object)` and `static Object fromWire(W)` for a supported type W.
+            //     ^ [UnsupportedType] Object has no Kafka encoding. Use an adapter: dev.wirecord.json.AsJson, from wirecord-json, stores JSON values. Write `adapters = AsJson.class` on the message, or `@KafkaField(adapter = AsJson.class)` on the component.
+            Map<String, Object> extra,
+            //                  ^ [UnsupportedType] Map<String, Object> has no Kafka encoding. Use an adapter: dev.wirecord.json.AsJson, from wirecord-json, stores JSON values. Write `adapters = AsJson.class` on the message, or `@KafkaField(adapter = AsJson.class)` on the component.
             Optional<Locale> locale,
-            //               ^ [UnsupportedType] Optional<Locale> has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(Locale)` and `static Locale fromWire(W)` for a supported type W.
+            //               ^ [UnsupportedType] Optional<Locale> has no Kafka encoding. Use an adapter: a class X with `static W toWire(Locale)` and `static Locale fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
             TreeMap<String, Long> sorted,
             //                    ^ [UnsupportedType] TreeMap<String, Long> has no Kafka encoding. Use Map<String, Long>.
             ArrayDeque<String> names,
@@ -54,5 +56,5 @@ class Input {
     record Entry(int id) {}
 
     @KafkaValue record Language(Locale value) {}
-    //                                 ^ [UnsupportedType] Locale has no Kafka encoding. Use an adapter: `@KafkaField(adapter = X.class)`, where X has `static W toWire(Locale)` and `static Locale fromWire(W)` for a supported type W.
+    //                                 ^ [UnsupportedType] Locale has no Kafka encoding. Use an adapter: a class X with `static W toWire(Locale)` and `static Locale fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
 }

@@ -80,7 +80,10 @@ public @interface KafkaField {
      * Returns a class with the methods {@code static W toWire(T)} and {@code static T fromWire(W)}. {@code T} is the
      * component's type or a type argument in it, and {@code W} is any supported type. The methods never receive null and
      * must not return it. They must be thread-safe and free of side effects, because one encode can call them repeatedly.
-     * {@code ExactInstant} and {@code LongText} in {@code dev.wirecord.type} are built in.
+     * {@code ExactInstant} and {@code LongText} in {@code dev.wirecord.type}, and {@code dev.wirecord.json.AsJson}, are
+     * built in.
+     *
+     * @see KafkaMessage#adapters()
      */
     Class<?> adapter() default void.class;
 }

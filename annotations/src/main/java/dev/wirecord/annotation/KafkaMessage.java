@@ -56,4 +56,11 @@ public @interface KafkaMessage {
 
     /** The message's name in Kafka's schemas; by default the record's simple name. */
     String name() default "";
+
+    /**
+     * Returns the {@linkplain KafkaField#adapter() adapters} that convert the declared types of components at every depth,
+     * also in records from other jars. A field's own adapter takes precedence, and then the outermost type that matches.
+     * Two adapters for one type are an error; one that matches nothing has no effect.
+     */
+    Class<?>[] adapters() default {};
 }

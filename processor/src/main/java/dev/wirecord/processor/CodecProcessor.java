@@ -5,6 +5,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.declaration.DeclarationReader;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.declaration.TypeAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
@@ -14,7 +15,11 @@ import dev.wirecord.processor.emit.CodecEmitter;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,6 +42,8 @@ import javax.lang.model.util.Elements;
 public final class CodecProcessor extends AbstractProcessor {
 
     private final Set<String> waiting = new LinkedHashSet<>();
+    private final Set<String> inMessages = new HashSet<>();
+    private final List<StructModel> provisional = new ArrayList<>();
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::has);
     private CompanionWriter companions;
@@ -71,17 +78,33 @@ public final class CodecProcessor extends AbstractProcessor {
         types.addAll(annotatedTypes(round, KafkaMessage.class));
         types.addAll(annotatedTypes(round, KafkaStruct.class));
         boolean wroteCodec = false;
-        for (String name : types) {
-            TypeElement type = elements().getTypeElement(name);
+        for (TypeElement type : inBuilderOrder(types)) {
             if (type.getAnnotation(KafkaMessage.class) != null) {
                 wroteCodec |= processMessage(type);
             } else {
                 processStruct(type);
             }
         }
+        // A message that is still waiting may share these records, and then decides their builders.
+        if (waiting.isEmpty() || round.processingOver()) {
+            provisional.forEach(companions::add);
+            provisional.clear();
+        }
         companions.finishRound(round, wroteCodec);
         // Unclaimed, like all annotations: see ClosingProcessor.
         return false;
+    }
+
+    /**
+     * Sorts messages before structs. A record gets its builder from the first type that contains it, so plain messages
+     * come first, and the others do not depend on the order of the sources.
+     */
+    private List<TypeElement> inBuilderOrder(Set<String> names) {
+        return names.stream()
+                .map(elements()::getTypeElement)
+                .sorted(Comparator.comparing((TypeElement type) -> type.getAnnotation(KafkaMessage.class) == null)
+                        .thenComparing(type -> MessageAnnotations.affectsStructs(type) ? type.toString() : ""))
+                .toList();
     }
 
     /** Returns the names of the annotated types, and reports those that no other source file can name. */
@@ -114,12 +137,15 @@ public final class CodecProcessor extends AbstractProcessor {
     private boolean processMessage(TypeElement type) {
         MessagePipeline pipeline = new MessagePipeline(elements());
         MessageModel message = pipeline.run(type).orElse(null);
-        if (!isOver(pipeline, type) || message == null || message.isRetired()) {
+        pipeline.records().forEach(record -> inMessages.add(record.toString()));
+        if (!isOver(pipeline, type, /* reportsProblems= */ true) || message == null || message.isRetired()) {
             return false;
         }
         TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
         writer().write(message.codecName(), codec, type);
-        message.structs().stream().filter(struct -> !struct.synthetic()).forEach(companions::add);
+        message.structs().stream()
+                .filter(struct -> !struct.synthetic())
+                .forEach(MessageAnnotations.affectsStructs(type) ? provisional::add : companions::add);
         return true;
     }
 
@@ -127,18 +153,21 @@ public final class CodecProcessor extends AbstractProcessor {
     private void processStruct(TypeElement type) {
         MessagePipeline pipeline = new MessagePipeline(elements());
         Optional<StructModel> model = pipeline.runStruct(type);
-        if (isOver(pipeline, type)) {
-            model.ifPresent(companions::add);
+        // In a message it has been checked with that message's versions and adapters.
+        if (isOver(pipeline, type, !inMessages.contains(type.toString()))) {
+            model.ifPresent(provisional.isEmpty() ? companions::add : provisional::add);
         }
     }
 
     /** Whether all is said about the type, or it has to wait for the next round. */
-    private boolean isOver(MessagePipeline pipeline, TypeElement type) {
+    private boolean isOver(MessagePipeline pipeline, TypeElement type, boolean reportsProblems) {
         if (pipeline.isUnresolved()) {
             waiting.add(type.getQualifiedName().toString());
             return false;
         }
-        reporter.print(pipeline.diagnostics(), processingEnv.getMessager());
+        if (reportsProblems) {
+            reporter.print(pipeline.diagnostics(), processingEnv.getMessager());
+        }
         return true;
     }
 

@@ -3,6 +3,7 @@ package dev.wirecord.processor;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.IndexEmitter;
 import dev.wirecord.processor.emit.ReleasedMembersEmitter;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
@@ -82,7 +84,7 @@ final class CompanionWriter {
         TypeElement record = record(struct);
         Suppressions suppressions = new Suppressions(elements);
         ClassName builder = struct.generatedName("Builder");
-        if (shouldWrite(builder, record)) {
+        if (shouldWrite(builder, record) && canCallAdapters(struct, record)) {
             withBuilder.add(struct.className().canonicalName());
             writer.write(builder, suppressions.add(BuilderEmitter.emit(struct, parts(struct)), named(struct)), record);
         }
@@ -91,6 +93,23 @@ final class CompanionWriter {
         if (!keys.isEmpty() && shouldWrite(index, record)) {
             writer.write(index, suppressions.add(IndexEmitter.emit(struct, keys), List.of(struct)), record);
         }
+    }
+
+    /** Reports an adapter of a message that the builder of a record in another package needs, but cannot access. */
+    private boolean canCallAdapters(StructModel struct, TypeElement record) {
+        Optional<TypeElement> hidden = BuilderEmitter.converters(struct)
+                .filter(name -> !name.packageName().equals(struct.className().packageName()))
+                .map(name -> elements.getTypeElement(name.canonicalName()))
+                .filter(type -> !type.getModifiers().contains(Modifier.PUBLIC))
+                .findFirst();
+        hidden.map(TypeElement::getSimpleName)
+                .ifPresent(name -> writer.report(
+                        record,
+                        Problem.RECORD_OUT_OF_REACH,
+                        name,
+                        "not public in another package",
+                        "Make " + name + " and its methods public"));
+        return hidden.isEmpty();
     }
 
     /** Returns the map key of a record, or those of all releases if it was imported and its key has changed. */

@@ -13,6 +13,7 @@ import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Optional;
+import java.util.Set;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
@@ -23,6 +24,7 @@ final class MessagePipeline {
     private final Elements elements;
     private final Diagnostics diagnostics = new Diagnostics();
     private MessageDeclaration declaration;
+    private Set<TypeElement> records = Set.of();
     private boolean unresolved;
 
     MessagePipeline(Elements elements) {
@@ -36,6 +38,7 @@ final class MessagePipeline {
         }
         DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
         declaration = reader.readMessage();
+        records = reader.records();
         unresolved = reader.isUnresolved();
         if (!unresolved) {
             MessageChecks.check(declaration, diagnostics);
@@ -73,6 +76,11 @@ final class MessagePipeline {
     /** What was written of the message, and where. */
     MessageDeclaration declaration() {
         return declaration;
+    }
+
+    /** Returns the records of the message, also if it has problems. */
+    Set<TypeElement> records() {
+        return records;
     }
 
     /** What was found; clean when {@link #run} returned a model. */

@@ -88,7 +88,7 @@ final class SourceWriter {
         return removed.replaceFirst("\\A(package \\S+\n\n)?\n", "$1");
     }
 
-    private void report(Element origin, Problem problem, Object... arguments) {
+    void report(Element origin, Problem problem, Object... arguments) {
         Diagnostics diagnostics = new Diagnostics();
         diagnostics.report(SourceAnchor.at(origin), problem, arguments);
         reporter.print(diagnostics, environment.getMessager());

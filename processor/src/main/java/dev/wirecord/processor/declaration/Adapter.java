@@ -1,19 +1,23 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.processor.diagnostic.Located;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
-/** The adapter that a component names. It applies to the outermost types that it matches. */
+/** An adapter that a component or a message names. It applies to the outermost types that it matches. */
 interface Adapter {
+
+    /** Returns its class, and where that is named. */
+    Located<TypeMirror> adapter();
 
     /** Returns whether the adapter converts exactly this type. */
     boolean matches(TypeMirror type);
 
-    /** Reads a type that it matches. */
-    JavaType read(TypeMirror type, TypeUse use);
+    /** Reads a type that it matches; {@code results} reads the type that it converts to, without adapters. */
+    JavaType read(TypeMirror type, TypeUse use, TypeReader results);
 
     /** Reports that it matches nothing in a component's type. */
     void reportNoMatch(TypeMirror type);

@@ -23,26 +23,32 @@ final class AdapterReader implements Adapter {
 
     private final ReadContext context;
     private final Located<TypeMirror> adapter;
-    private final TypeReader results;
     private final List<ExecutableElement> methods;
     private final boolean usesInherited;
 
-    /**
-     * Creates a reader.
-     *
-     * @param component the type of the component that names the adapter
-     * @param results reads the return type of {@code toWire}, to which the adapter does not apply again
-     */
-    AdapterReader(ReadContext context, Located<TypeMirror> adapter, TypeMirror component, TypeReader results) {
+    /** Creates a reader for an adapter of a whole message, whose own and inherited methods all apply. */
+    AdapterReader(ReadContext context, Located<TypeMirror> adapter) {
         this.context = context;
         this.adapter = adapter;
-        this.results = results;
+        this.methods = staticMethods(adapter.value(), false);
+        this.usesInherited = true;
+    }
+
+    /** Creates a reader for the adapter of a component with this type. */
+    AdapterReader(ReadContext context, Located<TypeMirror> adapter, TypeMirror component) {
+        this.context = context;
+        this.adapter = adapter;
         this.methods = staticMethods(adapter.value(), false);
         // Inherited methods do not add to the adapter's own matches, which would change the bytes of released records.
         // Nor does an own match inside a Collection replace an inherited method that converts the whole Collection.
         this.usesInherited = Adapter.candidates(component, /* inCollection= */ false)
                 .flatMap(type -> methods("toWire", type))
                 .noneMatch(this::isOwn);
+    }
+
+    @Override
+    public Located<TypeMirror> adapter() {
+        return adapter;
     }
 
     @Override
@@ -60,7 +66,7 @@ final class AdapterReader implements Adapter {
     }
 
     @Override
-    public JavaType read(TypeMirror type, TypeUse use) {
+    public JavaType read(TypeMirror type, TypeUse use, TypeReader results) {
         TypeName name = TypeName.get(type);
         ExecutableElement toWire = toWire(type).orElseThrow();
         TypeMirror result = toWire.getReturnType();

@@ -97,6 +97,19 @@ public final class AnnotationReader {
                 : Optional.empty();
     }
 
+    /** Returns class literals in braces; empty if none were written. */
+    List<Located<TypeMirror>> types(String name) {
+        AnnotationValue value = written(name);
+        if (value == null || !(value.getValue() instanceof List<?> elements)) {
+            return List.of();
+        }
+        return elements.stream()
+                .map(each -> ((AnnotationValue) each).getValue())
+                .filter(TypeMirror.class::isInstance)
+                .map(type -> located(value, (TypeMirror) type))
+                .toList();
+    }
+
     /** Returns the names of the attributes that were written. */
     List<String> attributes() {
         return mirror == null

@@ -27,7 +27,7 @@ record BuiltInAdapter(
         ReadContext context, Located<TypeMirror> adapter, Map<TypeName, Function<TypeUse, JavaType>> readers)
         implements Adapter {
 
-    /** Returns the built-in adapter that a component names; empty for any other class. */
+    /** Returns the built-in adapter that a component or a message names; empty for any other class. */
     static Optional<Adapter> of(ReadContext context, Located<TypeMirror> adapter, SyntheticStructs synthetic) {
         Map<TypeName, Function<TypeUse, JavaType>> readers = switch (TypeNames.qualified(adapter.value())) {
             case "dev.wirecord.type.ExactInstant" ->
@@ -54,7 +54,7 @@ record BuiltInAdapter(
     }
 
     @Override
-    public JavaType read(TypeMirror type, TypeUse use) {
+    public JavaType read(TypeMirror type, TypeUse use, TypeReader results) {
         return Objects.requireNonNull(readers.get(TypeName.get(type))).apply(use);
     }
 

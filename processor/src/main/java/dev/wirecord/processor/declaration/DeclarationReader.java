@@ -11,6 +11,7 @@ import dev.wirecord.schema.Versions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
@@ -30,6 +31,7 @@ public final class DeclarationReader {
     private final Located<String> versions;
     private final Located<String> flexible;
     private final SyntheticStructs synthetic;
+    private final Adapters adapters;
     private final ComponentReader components;
     private final Map<TypeElement, StructDeclaration> structs = new LinkedHashMap<>();
     private final StructNames names;
@@ -43,13 +45,14 @@ public final class DeclarationReader {
         this.versions = message.text("versions", "");
         this.flexible = message.text("flexible", "none");
         this.synthetic = new SyntheticStructs(ClassName.get(root), flexible.value());
+        this.adapters = new Adapters(context, synthetic, message);
         // A struct without a message can occur only in its own versions.
         Located<String> around = message.isPresent()
                 ? versions
                 : context.annotation(root, KafkaStruct.class).text("versions", "0+");
         this.components = new ComponentReader(
                 context,
-                new TypeReader(context, synthetic, this::readRecord, null),
+                new TypeReader(context, synthetic, this::readRecord, adapters),
                 Ranges.read(around).orElse(Versions.ALL),
                 Ranges.read(flexible).orElse(Versions.NONE));
     }
@@ -62,6 +65,11 @@ public final class DeclarationReader {
     /** Whether something of what was read names a type or a constant that does not exist, or not yet. */
     public boolean isUnresolved() {
         return context.isUnresolved();
+    }
+
+    /** Returns the records that were read, including the root. */
+    public Set<TypeElement> records() {
+        return Set.copyOf(structs.keySet());
     }
 
     /** Reads a record with {@code @KafkaMessage}. */
@@ -122,6 +130,9 @@ public final class DeclarationReader {
     }
 
     private JavaType readRecord(TypeElement element, SourceAnchor use) {
+        if (message.isPresent()) {
+            adapters.reportIgnored(context.annotation(element, KafkaMessage.class), element, root, use);
+        }
         if (!structs.containsKey(element)) {
             context.inside(element, use, () -> declare(element)).ifPresent(struct -> structs.put(element, struct));
         }

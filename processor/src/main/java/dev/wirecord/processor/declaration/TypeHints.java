@@ -1,6 +1,8 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.JsonConversion;
+import java.util.stream.Stream;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
@@ -33,8 +35,16 @@ final class TypeHints {
                 return "List" + arguments;
             }
         }
-        return ADAPTER + ": `@KafkaField(adapter = X.class)`, where X has `static W toWire(" + simple
-                + ")` and `static " + simple + " fromWire(W)` for a supported type W";
+        if (Stream.of(JsonConversion.values()).anyMatch(json -> json.javaType().equals(name))) {
+            return ADAPTER + ": dev.wirecord.json.AsJson, from wirecord-json, stores JSON values" + naming("AsJson");
+        }
+        return ADAPTER + ": a class X with `static W toWire(" + simple + ")` and `static " + simple
+                + " fromWire(W)` for a supported type W" + naming("X");
+    }
+
+    private static String naming(String adapter) {
+        return ". Write `adapters = " + adapter + ".class` on the message, or `@KafkaField(adapter = " + adapter
+                + ".class)` on the component";
     }
 
     /** Returns the hint for a type that is supported, but not at this place. */

@@ -14,10 +14,10 @@ import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.TimeConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import dev.wirecord.processor.conversion.UriConversion;
-import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.ScalarType;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -27,9 +27,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the Java type of a component into what it says about the field. */
 final class TypeReader {
@@ -45,44 +43,39 @@ final class TypeReader {
     private final ReadContext context;
     private final SyntheticStructs synthetic;
     private final BiFunction<TypeElement, SourceAnchor, JavaType> records;
-    private final @Nullable Adapter adapter;
+    private final Adapters adapters;
+    private final Adapters.Matcher matcher;
 
-    /**
-     * Creates a reader.
-     *
-     * @param records reads a record as a struct, given the field that uses it
-     * @param adapter the adapter that applies to the types that are read, if any
-     */
+    /** Creates a reader that applies no adapter; {@code records} reads a record as a struct, given the field that uses it. */
     TypeReader(
             ReadContext context,
             SyntheticStructs synthetic,
             BiFunction<TypeElement, SourceAnchor, JavaType> records,
-            @Nullable Adapter adapter) {
+            Adapters adapters) {
         this.context = context;
         this.synthetic = synthetic;
         this.records = records;
-        this.adapter = adapter;
+        this.adapters = adapters;
+        this.matcher = Adapters.Matcher.NONE;
     }
 
-    /** Calls {@code reader} with a type reader that applies the adapter of a component, and no other. */
+    private TypeReader(TypeReader other, Adapters.Matcher matcher) {
+        this.context = other.context;
+        this.synthetic = other.synthetic;
+        this.records = other.records;
+        this.adapters = other.adapters;
+        this.matcher = matcher;
+    }
+
+    /** Calls {@code reader} with a type reader that applies the adapter of a component and those of the message. */
     JavaType withAdapter(AnnotationReader component, TypeMirror type, Function<TypeReader, JavaType> reader) {
-        TypeReader plain = new TypeReader(context, synthetic, records, null);
-        Optional<Located<TypeMirror>> named =
-                component.type("adapter").filter(each -> each.value().getKind() != TypeKind.VOID);
-        if (named.isEmpty()) {
-            return reader.apply(plain);
-        }
-        Adapter own = BuiltInAdapter.of(context, named.get(), synthetic)
-                .orElseGet(() -> new AdapterReader(context, named.get(), type, plain));
-        boolean isResolved = !context.noteUnresolved(named.get().value())
-                && Adapter.candidates(type).noneMatch(context::noteUnresolved);
-        if (isResolved && Adapter.candidates(type).anyMatch(own::matches)) {
-            return reader.apply(new TypeReader(context, synthetic, records, own));
-        }
-        if (isResolved && !context.isUnresolved()) {
-            own.reportNoMatch(type);
-        }
-        return JavaType.unsupported(TypeName.get(type), null);
+        return adapters.forComponent(component, type)
+                .map(found -> reader.apply(new TypeReader(this, found)))
+                .orElseGet(() -> JavaType.unsupported(TypeName.get(type), null));
+    }
+
+    private TypeReader withoutAdapters() {
+        return new TypeReader(this, Adapters.Matcher.NONE);
     }
 
     /** Reads the type of a component. */
@@ -91,8 +84,12 @@ final class TypeReader {
         if (context.noteUnresolved(type)) {
             return JavaType.unresolved(name);
         }
-        if (adapter != null && adapter.matches(type)) {
-            return adapter.read(type, use);
+        List<Adapter> matching = matcher.find(type);
+        if (matching.size() > 1) {
+            adapters.reportConflict(matching, type, use);
+        }
+        if (!matching.isEmpty()) {
+            return matching.get(0).read(type, use, withoutAdapters());
         }
         if (name.isBoxedPrimitive()) {
             return primitive(name.unbox())
@@ -109,7 +106,7 @@ final class TypeReader {
     /** Reads a type inside another, where a boxed primitive is never null and stands for the primitive. */
     JavaType readNested(TypeMirror type, TypeUse use) {
         TypeName name = TypeName.get(type);
-        if (name.isBoxedPrimitive() && (adapter == null || !adapter.matches(type))) {
+        if (name.isBoxedPrimitive() && matcher.find(type).isEmpty()) {
             return primitive(name.unbox()).orElseGet(() -> unsupported(type));
         }
         JavaType nested = read(type, use);
@@ -205,8 +202,7 @@ final class TypeReader {
             return JavaType.unsupported(name, "OpenEnum with an enum as its type argument");
         }
         // An adapter has no mapping for unknown values, so it does not apply.
-        JavaType value = new TypeReader(context, synthetic, records, null)
-                .read(type.getTypeArguments().get(0), use);
+        JavaType value = withoutAdapters().read(type.getTypeArguments().get(0), use);
         if (value.conversion() instanceof ConstantConversion constants) {
             return value.convertedBy(new OpenEnumConversion(name, constants));
         }

@@ -1,6 +1,8 @@
 package dev.wirecord.processor.diagnostic;
 
-/** The errors of enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
+import javax.tools.Diagnostic.Kind;
+
+/** The problems of enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
 public enum TypeProblem implements ProblemType {
     ENUM_WITHOUT_CODES(
             "@KafkaEnum sets the width of codes, but %s has none. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or remove @KafkaEnum to encode their names."),
@@ -31,14 +33,30 @@ public enum TypeProblem implements ProblemType {
     ADAPTER_METHOD("Adapter %s has no %s. Declare `static %s` in it."),
     ADAPTER_TARGET(
             "%s applies to %s, but the component is %s. Remove `adapter`, or move it to the component that has that type."),
+    ADAPTER_CONFLICT(
+            "The adapters %s and %s both convert %s. Remove one from `adapters`, or choose one with `@KafkaField(adapter = ...)` on %s."),
+    ADAPTER_IGNORED(
+            Kind.NOTE,
+            "%s has the adapter %s, but here the annotation of %s decides its bytes. Add %2$s to the `adapters` of %3$s, unless the field was released without it."),
     DEFAULT_MISSING("%s can be absent on the wire, but has no default: %s. %s."),
     RETIRED_UNTAGGED("Only tagged fields can be retired, but %s %s. %s."),
     MISPLACED_ANNOTATION("@%s applies only to %s. Move it there, or remove it.");
 
+    private final Kind kind;
     private final String template;
 
     TypeProblem(String template) {
+        this(Kind.ERROR, template);
+    }
+
+    TypeProblem(Kind kind, String template) {
+        this.kind = kind;
         this.template = template;
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
     }
 
     @Override

@@ -31,7 +31,7 @@ final class BuilderDefaults {
                         || whyNoDefault(field).isPresent());
     }
 
-    private static Optional<String> whyNoDefault(FieldModel field) {
+    static Optional<String> whyNoDefault(FieldModel field) {
         return field.conversion().whyNoDefault(field.schema().defaultText());
     }
 

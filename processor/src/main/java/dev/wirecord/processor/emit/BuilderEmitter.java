@@ -8,10 +8,12 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.logical.About;
+import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the builder of a record: every component starts at its default. */
@@ -36,6 +38,20 @@ public final class BuilderEmitter {
      */
     public static TypeSpec.Builder emit(StructModel struct, Collection<StructModel> parts) {
         return new BuilderEmitter(struct, parts).type();
+    }
+
+    /** Returns the wrappers and adapters that the record's builder calls to create defaults. */
+    public static Stream<ClassName> converters(StructModel struct) {
+        return struct.fields().stream()
+                .filter(field -> !field.isJavaNullByDefault()
+                        && BuilderDefaults.whyNoDefault(field).isEmpty())
+                .flatMap(field -> Stream.concat(
+                        Stream.iterate(
+                                        field.conversion(),
+                                        UserConversion.class::isInstance,
+                                        each -> ((UserConversion) each).inner())
+                                .map(each -> ((UserConversion) each).owner()),
+                        Defaults.isStruct(field) ? converters(field.struct()) : Stream.empty()));
     }
 
     private TypeSpec.Builder type() {

@@ -1,0 +1,95 @@
+package dev.wirecord.processor.declaration;
+
+import dev.wirecord.processor.diagnostic.Located;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+
+/** Chooses among the adapter that a component names and the {@code adapters} of its message. */
+final class Adapters {
+
+    /** Finds the adapters for a type in a component. More than one is an error. */
+    interface Matcher {
+        Matcher NONE = type -> List.of();
+
+        List<Adapter> find(TypeMirror type);
+    }
+
+    private final ReadContext context;
+    private final SyntheticStructs synthetic;
+    private final Map<String, Adapter> ofMessage = new LinkedHashMap<>();
+
+    Adapters(ReadContext context, SyntheticStructs synthetic, AnnotationReader message) {
+        this.context = context;
+        this.synthetic = synthetic;
+        for (Located<TypeMirror> named : message.types("adapters")) {
+            ofMessage.putIfAbsent(
+                    TypeNames.qualified(named.value()),
+                    BuiltInAdapter.of(context, named, synthetic).orElseGet(() -> new AdapterReader(context, named)));
+        }
+    }
+
+    /** Returns the matcher for the types in a component; empty if its own adapter is unresolved or matches nothing. */
+    Optional<Matcher> forComponent(AnnotationReader component, TypeMirror type) {
+        Located<TypeMirror> named = component
+                .type("adapter")
+                .filter(each -> each.value().getKind() != TypeKind.VOID)
+                .orElse(null);
+        if (named == null) {
+            return Optional.of(this::ofMessage);
+        }
+        Adapter own =
+                BuiltInAdapter.of(context, named, synthetic).orElseGet(() -> new AdapterReader(context, named, type));
+        boolean isResolved = !context.noteUnresolved(named.value())
+                && Adapter.candidates(type).noneMatch(context::noteUnresolved);
+        if (isResolved && Adapter.candidates(type).anyMatch(own::matches)) {
+            return Optional.of(each -> preferring(own, each));
+        }
+        if (isResolved && !context.isUnresolved()) {
+            own.reportNoMatch(type);
+        }
+        return Optional.empty();
+    }
+
+    private List<Adapter> preferring(Adapter own, TypeMirror type) {
+        if (own.matches(type)) {
+            return List.of(own);
+        }
+        // Converting the whole type would bypass the field's adapter for a type inside it.
+        return Adapter.candidates(type).anyMatch(own::matches) ? List.of() : ofMessage(type);
+    }
+
+    private List<Adapter> ofMessage(TypeMirror type) {
+        return ofMessage.values().stream().filter(each -> each.matches(type)).toList();
+    }
+
+    /** Reports the first two of several adapters for one type. */
+    void reportConflict(List<Adapter> matching, TypeMirror type, TypeUse use) {
+        context.report(
+                use.anchor(),
+                TypeProblem.ADAPTER_CONFLICT,
+                TypeNames.simple(matching.get(0).adapter().value()),
+                TypeNames.simple(matching.get(1).adapter().value()),
+                TypeNames.simple(type),
+                use.component());
+    }
+
+    /** Reports the {@code adapters} of a message that is used as a struct, unless the outer message has them too. */
+    void reportIgnored(AnnotationReader nested, TypeElement record, TypeElement outer, SourceAnchor use) {
+        nested.types("adapters").stream()
+                .map(Located::value)
+                .filter(type -> !ofMessage.containsKey(TypeNames.qualified(type)))
+                .forEach(type -> context.report(
+                        use,
+                        TypeProblem.ADAPTER_IGNORED,
+                        record.getSimpleName(),
+                        TypeNames.simple(type),
+                        outer.getSimpleName()));
+    }
+}
