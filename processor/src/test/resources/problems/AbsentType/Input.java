@@ -13,4 +13,9 @@ class Input {
             //                   ^ [AbsentType] `absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but note is Optional<String>. Remove `absent`.
             @KafkaField(absent = "-1") Map<String, OptionalInt> counts) {}
             //                   ^ [AbsentType] `absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but counts is Map<String, OptionalInt>. Remove `absent`.
+
+    @KafkaEvent
+    record Shipped(
+            @KafkaField(absent = "-1") java.time.Duration delay) {}
+            //                   ^ [AbsentType] `absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but delay is Duration, a struct. Remove `absent`.
 }

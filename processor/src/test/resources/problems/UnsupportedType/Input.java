@@ -38,7 +38,7 @@ class Input {
             Set<List<String>> paths,
             //                ^ [UnsupportedType] Set<List<String>> has no Kafka encoding. Use a record with one component in place of List<String>.
             Map<java.time.ZonedDateTime, Long> byTime,
-            //                                 ^ [UnsupportedType] Map<ZonedDateTime, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars.
+            //                                 ^ [UnsupportedType] Map<ZonedDateTime, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or an adapter that converts ZonedDateTime to a number or a String.
             Map<Entry, Long> byEntry,
             //               ^ [UnsupportedType] Map<Input.Entry, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or @KafkaValue on Input.Entry, if no released message has it as a struct.
             dev.wirecord.type.OpenEnum<?> open,
@@ -52,6 +52,11 @@ class Input {
             Optional<OptionalInt> twice,
             //                    ^ [UnsupportedType] Optional<OptionalInt> has no Kafka encoding. Use OptionalInt.
             Language language) {}
+
+    @KafkaEvent
+    record Visits(
+            Map<java.time.Instant, Long> byTime) {}
+            //                           ^ [UnsupportedType] Map<Instant, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or an adapter that converts Instant to a number or a String.
 
     record Entry(int id) {}
 

@@ -2,8 +2,8 @@
  * Annotations for records and packages, from which {@code javac} generates Kafka codecs.
  *
  * <p>{@link dev.wirecord.annotation.KafkaMessage} declares a message, and {@link dev.wirecord.annotation.KafkaField}
- * configures a field. Here {@code note} exists from version 1, {@code priority} is a tagged field, and {@code Line} is
- * a struct:
+ * configures a field. {@link dev.wirecord.annotation.KafkaEvent} is the shorthand for a record that is stored in a topic.
+ * Here {@code note} exists from version 1, {@code priority} is a tagged field, and {@code Line} is a struct:
  *
  * <pre>{@code
  * @KafkaMessage(type = MessageType.REQUEST, apiKey = 1000, versions = "0-1", flexible = "0+")

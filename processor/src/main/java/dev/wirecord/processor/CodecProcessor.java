@@ -2,7 +2,6 @@ package dev.wirecord.processor;
 
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaField;
-import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.declaration.MessageAnnotations;
@@ -34,7 +33,8 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /**
- * Writes the codec of every record with {@code @KafkaMessage}, and a builder for it and for each record in it.
+ * Writes the codec of every record with {@code @KafkaMessage} or {@code @KafkaEvent}, and a builder for it and for
+ * each record in it.
  *
  * <p>A message with a component whose type does not exist waits for the next round, in case another processor writes the
  * type in this one. If none does, javac reports the missing type and there is nothing to add.
@@ -54,9 +54,8 @@ public final class CodecProcessor extends AbstractProcessor {
     @Override
     public Set<String> getSupportedAnnotationTypes() {
         return Stream.concat(
-                        Stream.of(KafkaMessage.class, KafkaStruct.class, KafkaField.class),
-                        TypeAnnotations.ALL.stream())
-                .map(Class::getName)
+                        MessageAnnotations.RECORD_ANNOTATIONS.stream(),
+                        TypeAnnotations.ALL.stream().map(Class::getName))
                 .collect(Collectors.toSet());
     }
 
@@ -75,11 +74,11 @@ public final class CodecProcessor extends AbstractProcessor {
         checkTypeAnnotations(round);
         Set<String> types = new LinkedHashSet<>(waiting);
         waiting.clear();
-        types.addAll(annotatedTypes(round, KafkaMessage.class));
+        MessageAnnotations.ALL.forEach(annotation -> types.addAll(annotatedTypes(round, annotation)));
         types.addAll(annotatedTypes(round, KafkaStruct.class));
         boolean wroteCodec = false;
         for (TypeElement type : inBuilderOrder(types)) {
-            if (type.getAnnotation(KafkaMessage.class) != null) {
+            if (MessageAnnotations.isMessage(type)) {
                 wroteCodec |= processMessage(type);
             } else {
                 processStruct(type);
@@ -96,13 +95,14 @@ public final class CodecProcessor extends AbstractProcessor {
     }
 
     /**
-     * Sorts messages before structs. A record gets its builder from the first type that contains it, so plain messages
+     * Sorts messages before events, and those before structs. A record gets its builder from the first type that contains it, so plain messages
      * come first, and the others do not depend on the order of the sources.
      */
     private List<TypeElement> inBuilderOrder(Set<String> names) {
         return names.stream()
                 .map(elements()::getTypeElement)
-                .sorted(Comparator.comparing((TypeElement type) -> type.getAnnotation(KafkaMessage.class) == null)
+                .sorted(Comparator.comparing((TypeElement type) -> !MessageAnnotations.isMessage(type))
+                        .thenComparing(MessageAnnotations::isEvent)
                         .thenComparing(type -> MessageAnnotations.affectsStructs(type) ? type.toString() : ""))
                 .toList();
     }

@@ -2,7 +2,7 @@ package dev.wirecord.processor;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
-import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.IndexEmitter;
@@ -142,7 +142,7 @@ final class CompanionWriter {
 
     /** Returns the records inside a message whose builders the message's builder can return. */
     private List<StructModel> parts(StructModel struct) {
-        if (record(struct).getAnnotation(KafkaMessage.class) == null) {
+        if (!MessageAnnotations.isMessage(record(struct))) {
             return List.of();
         }
         RecordBuilders builders = new RecordBuilders(environment, withBuilder);

@@ -1,6 +1,6 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -151,7 +151,7 @@ final class LockSession {
 
     private Optional<TypeElement> message(String record) {
         return Optional.ofNullable(environment.getElementUtils().getTypeElement(record))
-                .filter(type -> type.getAnnotation(KafkaMessage.class) != null);
+                .filter(MessageAnnotations::isMessage);
     }
 
     private void print(Diagnostics diagnostics) {

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
-import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -63,7 +63,7 @@ final class MessageIndex {
 
     private boolean isThere(TypeElement type) {
         String source = requireNonNull(sources.get(type.toString()));
-        return type.getAnnotation(KafkaMessage.class) != null
+        return MessageAnnotations.isMessage(type)
                 && output.has(type)
                 && (source.isEmpty()
                         || Files.exists(output.folder().orElseThrow().resolve(source)));

@@ -1,10 +1,10 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
 import dev.wirecord.processor.declaration.DeclarationReader;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -33,7 +33,7 @@ final class MessagePipeline {
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
     Optional<MessageModel> run(TypeElement type) {
-        if (!isRecord(type, KafkaMessage.class, "message")) {
+        if (!isRecord(type, MessageAnnotations.of(type), "message")) {
             return Optional.empty();
         }
         DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);

@@ -1,6 +1,6 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -23,7 +23,9 @@ final class OrphanedLockCheck {
     void process(ProcessingEnvironment environment, Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
         hasMessages |= annotations.stream()
-                .anyMatch(type -> type.getQualifiedName().contentEquals(KafkaMessage.class.getName()));
+                .anyMatch(type -> MessageAnnotations.ALL.stream()
+                        .map(Class::getName)
+                        .anyMatch(type.getQualifiedName()::contentEquals));
         if (firstType == null) {
             firstType = ElementFilter.typesIn(round.getRootElements()).stream()
                     .findFirst()

@@ -2,6 +2,7 @@ package dev.wirecord.processor;
 
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEnum;
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaRetired;
@@ -26,6 +27,7 @@ final class OtherProcessors {
     /** The annotations on records and on generated code, which others may want to see as well. */
     static final Set<String> SHARED_ANNOTATIONS = Set.of(
             KafkaMessage.class.getName(),
+            KafkaEvent.class.getName(),
             KafkaStruct.class.getName(),
             KafkaField.class.getName(),
             KafkaSchemas.class.getName(),

@@ -1,10 +1,8 @@
 package dev.wirecord.processor;
 
 import com.palantir.javapoet.ClassName;
-import dev.wirecord.annotation.KafkaField;
-import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.check.ResponseVersionsCheck;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
@@ -61,9 +59,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedAnnotationTypes() {
-        return isClosing()
-                ? OtherProcessors.SHARED_ANNOTATIONS
-                : Set.of(KafkaMessage.class.getName(), KafkaStruct.class.getName(), KafkaField.class.getName());
+        return isClosing() ? OtherProcessors.SHARED_ANNOTATIONS : MessageAnnotations.RECORD_ANNOTATIONS;
     }
 
     @Override
@@ -86,7 +82,8 @@ public final class ProviderProcessor extends AbstractProcessor {
         lock.add(round);
         export.add(round);
         int before = messages.size();
-        round.getElementsAnnotatedWith(KafkaMessage.class).stream()
+        MessageAnnotations.ALL.stream()
+                .flatMap(annotation -> round.getElementsAnnotatedWith(annotation).stream())
                 .map(Element::toString)
                 // Records in compact source files cannot be looked up by name; CodecProcessor reports them.
                 .filter(name -> elements().getTypeElement(name) != null)
@@ -230,7 +227,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     /** The name, or a longer one where a message has it. */
     private ClassName standardName(ClassName name) {
         TypeElement taken = elements().getTypeElement(name.canonicalName());
-        boolean isMessage = taken != null && taken.getAnnotation(KafkaMessage.class) != null;
+        boolean isMessage = taken != null && MessageAnnotations.isMessage(taken);
         return isMessage ? standardName(name.peerClass(name.simpleName() + "CodecProvider")) : name;
     }
 

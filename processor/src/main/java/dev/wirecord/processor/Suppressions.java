@@ -42,7 +42,12 @@ final class Suppressions {
         boolean converts =
                 named.stream().flatMap(struct -> struct.fields().stream()).anyMatch(FieldModel::isConverted);
         boolean splits = named.stream().anyMatch(StructModel::isWide);
-        if ((converts || splits) && records.stream().anyMatch(Nullness::isMarked)) {
+        // The references of an event can be null without @Nullable.
+        boolean hasImpliedNull = named.stream()
+                .flatMap(struct -> struct.fields().stream())
+                .anyMatch(field ->
+                        !field.javaNullable().isNone() && !field.javaType().isAnnotated());
+        if ((converts || splits || hasImpliedNull) && records.stream().anyMatch(Nullness::isMarked)) {
             // Whether a wire value is null depends on the version, which nullness checkers cannot follow.
             // Nor can they follow the variables of a split method, which are fields.
             warnings.addAll(List.of("NullAway", "nullness"));

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.logical.About;
+import dev.wirecord.logical.Events;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
@@ -51,7 +52,7 @@ public final class ModelFactory {
                 message.type().value() == MessageType.REQUEST
                         && message.latestVersionUnstable().value(),
                 body.schema(),
-                message.body().about());
+                Events.about(message.body().about(), message.isEvent()));
         Versions versions = schema.versions();
         Versions stable = message.latestVersionUnstable().value() && !versions.isNone()
                 ? versions.subtract(Versions.from(versions.highest())).orElseThrow()

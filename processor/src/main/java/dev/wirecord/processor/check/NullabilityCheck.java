@@ -20,7 +20,8 @@ final class NullabilityCheck implements MessageCheck {
             for (FieldDeclaration field : struct.fields()) {
                 checkField(field, diagnostics);
             }
-            if (struct.element() != null && Nullness.isMarked(struct.element())) {
+            // An event allows null in every reference, so a non-null type does not indicate a mistake.
+            if (!message.isEvent() && struct.element() != null && Nullness.isMarked(struct.element())) {
                 struct.fields().forEach(field -> warnOfUnsaid(field, diagnostics));
             }
             check(struct, diagnostics);

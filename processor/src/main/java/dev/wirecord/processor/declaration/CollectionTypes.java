@@ -102,6 +102,10 @@ final class CollectionTypes {
         if (key.carrier() == Carrier.BYTE_ARRAY) {
             return "ByteBuffer in place of byte[], which Java compares by identity";
         }
+        if (key.conversion().logicalType().kind().isTimeStruct() && !key.isArray()) {
+            return otherwise + "; or an adapter that converts " + TypeNames.simple(key.name())
+                    + " to a number or a String";
+        }
         boolean isWrapper = key.carrier() == Carrier.STRUCT
                 && key.conversion() instanceof Plain
                 && key.struct() != null

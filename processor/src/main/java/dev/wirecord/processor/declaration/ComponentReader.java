@@ -43,8 +43,10 @@ final class ComponentReader {
         JavaType read =
                 types.withAdapter(annotation, component.asType(), reader -> reader.read(component.asType(), use));
         FieldRanges ranges = new FieldRanges(annotation, versions, flexible);
-        Located<String> nullable = annotation.text("nullable", "none");
-        Located<String> defaultValue = annotation.text("defaultValue", null);
+        boolean impliesNull = context.isEvent() && read.isPlainReference();
+        Located<String> nullable = annotation.text("nullable", impliesNull ? "0+" : "none");
+        Located<String> defaultValue =
+                annotation.text("defaultValue", impliesNull && ranges.impliesNullDefault(nullable) ? "null" : null);
         if (read.isOptionalIfNullable() && !nullable.value().equals("none")) {
             read = types.optional(read.name(), read, use);
         }
@@ -90,7 +92,8 @@ final class ComponentReader {
                     use.absent().anchor(),
                     TypeProblem.ABSENT_TYPE,
                     use.component(),
-                    TypeNames.simple(type.name()),
+                    TypeNames.simple(type.name())
+                            + (type.conversion().logicalType().kind().isTimeStruct() ? ", a struct" : ""),
                     advice);
         }
     }
@@ -113,7 +116,7 @@ final class ComponentReader {
         if (type.conversion().isNullWhenEmpty()) {
             String empty = type.conversion().emptyText().orElseThrow();
             if (written.written() && !List.of("null", empty).contains(written.value())) {
-                context.report(written.anchor(), TypeProblem.NULLABLE_DEFAULT, use.component());
+                reportDefaultOfNullable(written, type, use);
             }
             return new Located<>(empty, written.anchor(), false);
         }
@@ -135,6 +138,18 @@ final class ComponentReader {
                     use.component(),
                     String.valueOf(e.getMessage()));
             return new Located<>(null, written.anchor(), true);
+        }
+    }
+
+    private void reportDefaultOfNullable(Located<String> written, JavaType type, TypeUse use) {
+        if (context.isEvent()) {
+            // A struct has no other default that could be written.
+            String keep = type.conversion().logicalType().kind().isTimeStruct()
+                    ? ""
+                    : " or, unless the field was released as nullable, add `nullable = \"none\"`";
+            context.report(written.anchor(), TypeProblem.EVENT_DEFAULT, use.component(), keep);
+        } else {
+            context.report(written.anchor(), TypeProblem.NULLABLE_DEFAULT, use.component());
         }
     }
 

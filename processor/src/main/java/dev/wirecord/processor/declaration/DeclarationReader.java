@@ -6,6 +6,7 @@ import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.LinkedHashMap;
@@ -41,9 +42,9 @@ public final class DeclarationReader {
         this.root = root;
         this.names = new StructNames(root);
         this.context = new ReadContext(elements, diagnostics, root);
-        this.message = context.annotation(root, KafkaMessage.class);
-        this.versions = message.text("versions", "");
-        this.flexible = message.text("flexible", "none");
+        this.message = context.message(root);
+        this.versions = message.text("versions", context.isEvent() ? "1" : "");
+        this.flexible = message.text("flexible", context.isEvent() ? "0+" : "none");
         this.synthetic = new SyntheticStructs(ClassName.get(root), flexible.value());
         this.adapters = new Adapters(context, synthetic, message);
         // A struct without a message can occur only in its own versions.
@@ -72,8 +73,11 @@ public final class DeclarationReader {
         return Set.copyOf(structs.keySet());
     }
 
-    /** Reads a record with {@code @KafkaMessage}. */
+    /** Reads a record with {@code @KafkaMessage} or {@code @KafkaEvent}. */
     public MessageDeclaration readMessage() {
+        if (context.isEvent() && context.annotation(root, KafkaMessage.class).isPresent()) {
+            context.report(message.anchor(), TypeProblem.EVENT_AND_MESSAGE, root.getSimpleName());
+        }
         return new MessageDeclaration(
                 readStruct(),
                 message.constant("type", MessageType.DATA),
@@ -101,7 +105,7 @@ public final class DeclarationReader {
     }
 
     private ResponseDeclaration response(DeclaredType type) {
-        AnnotationReader message = context.annotation(type.asElement(), KafkaMessage.class);
+        AnnotationReader message = context.message(type.asElement());
         return new ResponseDeclaration(
                 type.asElement().getSimpleName().toString(),
                 message.isPresent() ? message.constant("type", MessageType.DATA).value() : null,
@@ -130,8 +134,10 @@ public final class DeclarationReader {
     }
 
     private JavaType readRecord(TypeElement element, SourceAnchor use) {
-        if (message.isPresent()) {
-            adapters.reportIgnored(context.annotation(element, KafkaMessage.class), element, root, use);
+        if (message.isPresent() && !context.isEvent() && MessageAnnotations.isEvent(element)) {
+            context.report(use, TypeProblem.EVENT_IN_MESSAGE, element.getSimpleName(), root.getSimpleName());
+        } else if (message.isPresent()) {
+            adapters.reportIgnored(context.message(element), element, root, use);
         }
         if (!structs.containsKey(element)) {
             context.inside(element, use, () -> declare(element)).ifPresent(struct -> structs.put(element, struct));
@@ -141,7 +147,7 @@ public final class DeclarationReader {
 
     private StructDeclaration declare(TypeElement element) {
         AnnotationReader struct = context.annotation(element, KafkaStruct.class);
-        AnnotationReader message = context.annotation(element, KafkaMessage.class);
+        AnnotationReader message = context.message(element);
         ParamDocs docs = ParamDocs.parse(context.elements().getDocComment(element));
         return new StructDeclaration(
                 element,

@@ -52,6 +52,18 @@ final class FieldRanges {
         return covers(range, versions);
     }
 
+    /**
+     * Returns whether an event's field with this {@code nullable} range is null by default. Adding or dropping a version
+     * must not change a default, so all versions from the first one of any event count.
+     */
+    boolean impliesNullDefault(Located<String> nullable) {
+        Versions possible = Versions.from(Math.min(1, message.lowest()));
+        return Ranges.read(versions)
+                .flatMap(all ->
+                        Ranges.read(nullable).filter(own -> !own.isNone() && own.contains(all.intersect(possible))))
+                .isPresent();
+    }
+
     /** Returns {@code nullable}, extended to the versions in which the field is tagged or null by default. */
     Located<String> nullable(Located<String> nullable, boolean isNullByDefault) {
         Located<String> required = isNullByDefault || !tagged.written() ? versions : tagged;

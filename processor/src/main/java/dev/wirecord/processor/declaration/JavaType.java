@@ -91,6 +91,11 @@ public record JavaType(
         return conversion.emptyText().isPresent();
     }
 
+    /** Returns whether the type is a field's reference type that has no empty value of its own. */
+    boolean isPlainReference() {
+        return isSupported() && !name.isPrimitive() && !isOptional() && carrier != Carrier.TAGGED_FIELDS;
+    }
+
     /** Returns whether Kafka has no null for the wire type. */
     boolean isFixedSize() {
         return carrier == Carrier.VALUE && scalar.isFixedSize();

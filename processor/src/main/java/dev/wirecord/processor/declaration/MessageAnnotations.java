@@ -1,15 +1,49 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaStruct;
+import java.lang.annotation.Annotation;
+import java.util.List;
+import java.util.Set;
 import javax.lang.model.element.Element;
 
-/** Finds the annotation that declares a message. */
+/** Finds the annotation that declares a message: {@code @KafkaMessage}, or its shorthand {@code @KafkaEvent}. */
 public final class MessageAnnotations {
+
+    /** Both annotations. */
+    public static final List<Class<? extends Annotation>> ALL = List.of(KafkaMessage.class, KafkaEvent.class);
+
+    /** The names of both, and of the annotations for their structs and fields. */
+    public static final Set<String> RECORD_ANNOTATIONS = Set.of(
+            KafkaMessage.class.getName(),
+            KafkaEvent.class.getName(),
+            KafkaStruct.class.getName(),
+            KafkaField.class.getName());
 
     private MessageAnnotations() {}
 
+    /** Returns whether the type has either annotation. */
+    public static boolean isMessage(Element type) {
+        return AnnotationReader.of(type, of(type)).isPresent();
+    }
+
+    /** Returns whether the type has {@code @KafkaEvent}. */
+    public static boolean isEvent(Element type) {
+        return AnnotationReader.of(type, KafkaEvent.class).isPresent();
+    }
+
+    /** Returns the annotation of a message; {@code KafkaMessage} for any other type. */
+    public static Class<? extends Annotation> of(Element type) {
+        return isEvent(type) ? KafkaEvent.class : KafkaMessage.class;
+    }
+
     /** Returns whether the annotation changes how the records inside the message are encoded. */
     public static boolean affectsStructs(Element type) {
-        return !AnnotationReader.of(type, KafkaMessage.class).types("adapters").isEmpty();
+        return isEvent(type)
+                || !AnnotationReader.of(type, KafkaMessage.class)
+                        .types("adapters")
+                        .isEmpty();
     }
 }

@@ -5,7 +5,7 @@ import dev.wirecord.schema.MessageType;
 import java.util.List;
 
 /**
- * A record with {@code @KafkaMessage}, as written.
+ * A record with {@code @KafkaMessage} or {@code @KafkaEvent}, as written.
  *
  * @param body the record itself
  * @param type the kind of message
@@ -25,6 +25,11 @@ public record MessageDeclaration(
         Located<List<String>> listeners,
         Located<Boolean> latestVersionUnstable,
         ResponseDeclaration response) {
+
+    /** Returns whether the record has {@code @KafkaEvent}. Its defaults have been applied to the fields. */
+    public boolean isEvent() {
+        return body.element() != null && MessageAnnotations.isEvent(body.element());
+    }
 
     /** Returns whether Kafka's generator adds a suffix to the class of such a message, so that a struct may have its name. */
     public static boolean isNamedApart(MessageType type) {

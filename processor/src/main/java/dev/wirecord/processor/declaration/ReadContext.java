@@ -29,12 +29,24 @@ final class ReadContext {
     private final Diagnostics diagnostics;
     private final TypeElement root;
     private final Set<TypeElement> open = new HashSet<>();
+    private final boolean isEvent;
     private boolean unresolved;
 
     ReadContext(Elements elements, Diagnostics diagnostics, TypeElement root) {
         this.elements = elements;
         this.diagnostics = diagnostics;
         this.root = root;
+        this.isEvent = MessageAnnotations.isEvent(root);
+    }
+
+    /** Returns whether the outermost record is an event, which changes the defaults at every depth. */
+    boolean isEvent() {
+        return isEvent;
+    }
+
+    /** Returns the annotation that declares a record as a message; all values are absent if it has none. */
+    AnnotationReader message(Element record) {
+        return annotation(record, MessageAnnotations.of(record));
     }
 
     Elements elements() {

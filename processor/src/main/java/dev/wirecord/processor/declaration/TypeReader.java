@@ -158,8 +158,8 @@ final class TypeReader {
             case "dev.wirecord.record.Records" -> JavaType.of(name, Carrier.RECORDS, ScalarType.RECORDS);
             case "dev.wirecord.type.TaggedFields" -> JavaType.of(name, Carrier.TAGGED_FIELDS, null);
             case "dev.wirecord.conversation.KafkaError" -> scalar(new ErrorConversion());
-            case "java.time.Instant" -> scalar(TimeConversion.INSTANT);
-            case "java.time.Duration" -> scalar(TimeConversion.DURATION);
+            case "java.time.Instant" -> time(Form.INSTANT, TimeConversion.INSTANT, use);
+            case "java.time.Duration" -> time(Form.DURATION, TimeConversion.DURATION, use);
             case "java.time.LocalDate" -> scalar(TimeConversion.DATE);
             case "java.time.LocalTime" -> scalar(new LocalTimeConversion());
             case "java.time.LocalDateTime" -> TimeStructs.read(Form.LOCAL, use, synthetic);
@@ -187,6 +187,10 @@ final class TypeReader {
                                 synthetic));
             default -> userType(type, use);
         };
+    }
+
+    private JavaType time(Form exact, TimeConversion millis, TypeUse use) {
+        return context.isEvent() ? TimeStructs.read(exact, use, synthetic) : scalar(millis);
     }
 
     /** Reads a generic type, given its first type argument. */

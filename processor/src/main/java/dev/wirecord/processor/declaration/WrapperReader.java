@@ -3,6 +3,7 @@ package dev.wirecord.processor.declaration;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
@@ -70,7 +71,7 @@ final class WrapperReader {
         if (!record.getTypeParameters().isEmpty()) {
             return reject(anchor, "is generic", "Remove its type parameters");
         }
-        for (Class<?> other : List.of(KafkaMessage.class, KafkaStruct.class, KafkaCode.class)) {
+        for (Class<?> other : List.of(KafkaMessage.class, KafkaEvent.class, KafkaStruct.class, KafkaCode.class)) {
             if (context.annotation(record, other).isPresent()) {
                 return reject(
                         anchor,

@@ -8,7 +8,7 @@ public enum LockProblem implements ProblemType {
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
-            "%s is locked, but no @KafkaMessage record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
+            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
     LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
     LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s."),
     LOCK_FIELD_MOVED(

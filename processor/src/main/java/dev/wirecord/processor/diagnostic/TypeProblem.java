@@ -2,7 +2,7 @@ package dev.wirecord.processor.diagnostic;
 
 import javax.tools.Diagnostic.Kind;
 
-/** The problems of enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
+/** The problems of events, enums, wrappers, optionals, sealed interfaces, adapters and retired fields. */
 public enum TypeProblem implements ProblemType {
     ENUM_WITHOUT_CODES(
             "@KafkaEnum sets the width of codes, but %s has none. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or remove @KafkaEnum to encode their names."),
@@ -27,6 +27,11 @@ public enum TypeProblem implements ProblemType {
             "%s is encoded as an optional, so `nullable` must cover all of its versions. Add a new nullable field or, if this one is unreleased, write `nullable = \"%s\"`."),
     NULLABLE_DEFAULT(
             "%s is nullable, so its default is null. Remove `defaultValue` or, if the field was released with it, remove `nullable`."),
+    EVENT_DEFAULT("%s is nullable in an event, so its default is null. Remove `defaultValue`%s."),
+    EVENT_AND_MESSAGE(
+            "%s has both @KafkaEvent and @KafkaMessage, which give it different bytes. Keep the one that it was released with."),
+    EVENT_IN_MESSAGE(
+            "%s is a @KafkaEvent, and would lose its nulls and exact times inside the @KafkaMessage %s. Use a separate record here or, if %2$s is unreleased and stored in topics, make it a @KafkaEvent too."),
     ABSENT_TYPE(
             "`absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but %s is %s. %s."),
     ABSENT_VALUE("\"%s\" cannot stand for an empty %s: %s. Write a wire value that no present value has."),

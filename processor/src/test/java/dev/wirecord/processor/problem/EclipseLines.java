@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 record EclipseLines(ProblemFolder folder) {
 
     private static final Pattern LINE = Pattern.compile("(\\S+): *(\\d+): *\\d+ (.*)");
-    private static final Pattern RECORD_ANNOTATION = Pattern.compile(" *@Kafka(Message|Struct)\\b.*");
+    private static final Pattern RECORD_ANNOTATION = Pattern.compile(" *@Kafka(Message|Event|Struct)\\b.*");
     private static final Pattern FIELD_ANNOTATION = Pattern.compile(" *@KafkaField\\b.*");
     private static final Pattern TYPE = Pattern.compile(".*\\b(record|class|enum|interface|@interface) \\S+.*");
     private static final Pattern RECORD = Pattern.compile(".*\\brecord \\S+[(<].*");

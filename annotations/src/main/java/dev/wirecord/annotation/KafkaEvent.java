@@ -1,0 +1,44 @@
+package dev.wirecord.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares a record that is stored in a topic. It is shorthand for {@code @KafkaMessage(type = DATA, versions = "1",
+ * flexible = "0+")} with Java's defaults instead of Kafka's. At every depth:
+ *
+ * <ul>
+ *   <li>a component of a reference type is nullable and null by default, unless it is an optional or has {@code
+ *       nullable = "none"}. The elements of collections must not be null;
+ *   <li>{@code Instant} and {@code Duration} keep their nanoseconds.
+ * </ul>
+ *
+ * <p>Serializers need no version for an event. To add a field to a released event, give it a tag:
+ *
+ * <pre>{@code
+ * @KafkaEvent
+ * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
+ * }</pre>
+ *
+ * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target(ElementType.TYPE)
+public @interface KafkaEvent {
+
+    /** Returns the versions that the codec reads and writes, such as {@code "1-3"}. */
+    String versions() default "1";
+
+    /** Returns whether the highest version is a {@linkplain KafkaMessage#latestVersionUnstable() draft}. */
+    boolean latestVersionUnstable() default false;
+
+    /** Returns the event's name in Kafka's schemas; by default the record's simple name. */
+    String name() default "";
+
+    /** Returns the {@linkplain KafkaMessage#adapters() adapters} for all components, at every depth. */
+    Class<?>[] adapters() default {};
+}
