@@ -5,6 +5,8 @@ import javax.tools.Diagnostic.Kind;
 /** The errors and notes of the wire lock. */
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
+    LOCK_ANNOTATION_CHANGED(
+            "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
@@ -37,6 +39,12 @@ public enum LockProblem implements ProblemType {
     LOCK_TAG_RESTORED(
             Kind.NOTE,
             "%s takes back its retired tag %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
+    LOCK_TAG_DROPPED(
+            Kind.NOTE,
+            "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it%s."),
+    LOCK_ENUM_CLOSED(
+            Kind.NOTE,
+            "%s has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in `OpenEnum<...>`, which keeps its bytes."),
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
             "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
@@ -53,7 +54,23 @@ final class CodeLockCheck {
                 checkNew(site, code, name);
             }
         });
+        checkOpen(site);
         return checkNames(site) && isKept;
+    }
+
+    /** Reports a new constant in an event that programs can rewrite only with an {@code OpenEnum}. */
+    private void checkOpen(FieldSite site) {
+        LockedMeaning locked = site.pair().locked().meaning();
+        LockedMeaning now = site.pair().now().meaning();
+        boolean hasGrown = now.codes().size() + now.names().size()
+                > locked.codes().size() + locked.names().size();
+        if (advice.isEvent() && now.kind() == Kind.ENUM && hasGrown && !isPreserved(site)) {
+            diagnostics.report(site.anchor(), LockProblem.LOCK_ENUM_CLOSED, site.label());
+        }
+    }
+
+    private static boolean isPreserved(FieldSite site) {
+        return site.pair().declaration().type().conversion().logicalType().unknown() == Unknown.PRESERVED;
     }
 
     private boolean checkNames(FieldSite site) {
@@ -95,8 +112,7 @@ final class CodeLockCheck {
     /** Checks all locked versions, because a constant has no versions of its own and can be written in any of them. */
     private static Optional<String> whyRejected(FieldSite site) {
         Versions fallback = site.pair().locked().meaning().fallback();
-        boolean isPreserved =
-                site.pair().declaration().type().conversion().logicalType().unknown() == Unknown.PRESERVED;
+        boolean isPreserved = isPreserved(site);
         if (!isPreserved && site.isMapKey()) {
             return Optional.of(
                     "released readers reject it: even with a @KafkaUnknown fallback, two unknown codes in one Map are a duplicate key");

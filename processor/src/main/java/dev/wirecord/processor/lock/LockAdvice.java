@@ -8,8 +8,9 @@ import dev.wirecord.schema.Versions;
  *
  * @param locked the locked versions of the message
  * @param declared the versions that its record declares, which include the locked ones
+ * @param isEvent whether the record is an event, which usually starts without {@code TaggedFields} and {@code OpenEnum}
  */
-record LockAdvice(Versions locked, Versions declared) {
+record LockAdvice(Versions locked, Versions declared, boolean isEvent) {
 
     private static final String STILL_NEEDED = "the locked versions still need it";
 

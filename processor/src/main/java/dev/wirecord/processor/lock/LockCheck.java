@@ -20,6 +20,33 @@ final class LockCheck {
             MessageDeclaration declaration,
             Predicate<String> classExists,
             Diagnostics diagnostics) {
+        if (locked.differsInAnnotation(now)) {
+            // One error replaces those of the fields, whose advice would not restore the bytes.
+            Diagnostics differences = new Diagnostics();
+            compare(locked, now, declaration, classExists, differences);
+            if (!differences.isClean()) {
+                diagnostics.report(
+                        declaration.body().anchor(),
+                        LockProblem.LOCK_ANNOTATION_CHANGED,
+                        annotation(locked),
+                        annotation(now),
+                        locked.record());
+                return now;
+            }
+        }
+        return compare(locked, now, declaration, classExists, diagnostics);
+    }
+
+    private static String annotation(LockedMessage message) {
+        return message.isEvent() ? "@KafkaEvent" : "@KafkaMessage";
+    }
+
+    private static LockedMessage compare(
+            LockedMessage locked,
+            LockedMessage now,
+            MessageDeclaration declaration,
+            Predicate<String> classExists,
+            Diagnostics diagnostics) {
         Versions versions = locked.versions();
         if (!locked.record().equals(now.record())) {
             diagnostics.report(
@@ -30,7 +57,7 @@ final class LockCheck {
                     now.record(),
                     "declare it with another API key");
         }
-        if (!now.api().equals(locked.api())) {
+        if (!now.api().equals(locked.api()) && !locked.differsInAnnotation(now)) {
             SourceAnchor anchor = declaration.apiKey().written()
                     ? declaration.apiKey().anchor()
                     : declaration.type().anchor();
@@ -46,7 +73,7 @@ final class LockCheck {
             reportRemovedVersions(locked, now.versions(), declaration.versions().anchor(), diagnostics);
             return now;
         }
-        LockAdvice advice = new LockAdvice(versions, now.versions());
+        LockAdvice advice = new LockAdvice(versions, now.versions(), now.isEvent());
         Versions before = locked.flexible().intersect(versions);
         Versions after = now.flexible().intersect(versions);
         if (!before.equals(after)) {

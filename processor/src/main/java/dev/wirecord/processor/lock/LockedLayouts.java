@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.Events;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
@@ -41,6 +42,9 @@ final class LockedLayouts {
 
     /** Formats the message type and the API key, if there is one. */
     static String api(MessageSchema schema) {
+        if (Events.isEvent(schema)) {
+            return LockedMessage.EVENT;
+        }
         return schema.type().kafkaName() + (schema.apiKey() == MessageSchema.NO_API_KEY ? "" : " " + schema.apiKey());
     }
 

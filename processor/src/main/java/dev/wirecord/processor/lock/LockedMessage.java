@@ -25,8 +25,20 @@ record LockedMessage(
         boolean keepsTags,
         List<LockedField> fields) {
 
+    /** The {@code api} of a {@code @KafkaEvent}. */
+    static final String EVENT = "event";
+
     LockedMessage {
         fields = List.copyOf(fields);
+    }
+
+    boolean isEvent() {
+        return api.equals(EVENT);
+    }
+
+    /** Returns whether one is an event and the other a data message, which can have the same bytes. */
+    boolean differsInAnnotation(LockedMessage other) {
+        return isEvent() != other.isEvent() && (isEvent() ? other : this).api.equals(MessageType.DATA.kafkaName());
     }
 
     /** Returns the block as lock format 1 has it. */

@@ -70,6 +70,22 @@ final class NewFieldCheck {
         }
         if (!pair.now().facts().retired()) {
             checkNanDefault(field, pair.now());
+            checkKept(field, struct, scope);
+        }
+    }
+
+    /** Reports a new tag of an event that is lost when a released program rewrites the value. */
+    private void checkKept(FieldDeclaration field, StructDeclaration struct, StructScope scope) {
+        boolean keepsNow = !struct.taggedFields().isEmpty();
+        // In a set the tag is an error, and a new sealed case is checked with the codes.
+        if (advice.isEvent() && !(keepsNow && scope.keepsTags()) && scope.set() == null && !struct.synthetic()) {
+            String record = struct.className().simpleName();
+            diagnostics.report(
+                    field.anchor(),
+                    LockProblem.LOCK_TAG_DROPPED,
+                    field.component(),
+                    record,
+                    keepsNow ? "" : ", and add `TaggedFields unknown` to " + record + ", which keeps its bytes");
         }
     }
 
