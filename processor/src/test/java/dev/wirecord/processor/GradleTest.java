@@ -75,6 +75,14 @@ class GradleTest {
     }
 
     @Test
+    void anEventCausesAFullCompilation() {
+        Map<String, String> causes = causes(source("org.example.Order", "@KafkaEvent public record Order(Long id) {}"));
+        kinds().keySet().forEach(declared -> assertNull(causes.get(declared), declared));
+        assertEquals(
+                CodecProcessor.class.getName() + " is not incremental", causes.get(CodecProcessor.class.getName()));
+    }
+
+    @Test
     void whatHasMessagesIsCompiledWhole() {
         Map<String, String> causes = causes(message("org.example.Quota", "int id"));
         kinds().keySet().forEach(declared -> assertNull(causes.get(declared), declared));

@@ -79,6 +79,9 @@ class BuildSetupsTest {
                 tagged.add(marked(type, type.field("f" + tagged.size(), "versions = \"2+\", tag = " + tagged.size())));
             }
         }
+        String event = TypeCase.events().stream()
+                .map(type -> type.type() + " f" + type.name())
+                .collect(Collectors.joining(",\n"));
         return "package org.example;\n" + TypeCase.IMPORTS
                 + """
                 import dev.wirecord.annotation.*;
@@ -90,8 +93,15 @@ class BuildSetupsTest {
 
                     @KafkaMessage(type = MessageType.DATA, versions = "1-2", flexible = "0+")
                     record Tagged(%s) {}
+
+                    @KafkaEvent(versions = "1-2", adapters = {Adapters.class, LongText.class})
+                    record Event(%s, List<Period> größe, Other.Line other, Audit audit) {}
+
+                    interface Other {
+                        record Line(Period period) {}
+                    }
                 }
-                """.formatted(String.join(",\n", untagged), String.join(",\n", tagged));
+                """.formatted(String.join(",\n", untagged), String.join(",\n", tagged), event);
     }
 
     private static String marked(TypeCase type, String component) {
@@ -192,7 +202,7 @@ class BuildSetupsTest {
         }
         try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
             CodecRegistry registry = CodecRegistry.load(loader);
-            return Stream.of("Untagged", "Tagged")
+            return Stream.of("Untagged", "Tagged", "Event")
                     .flatMap(name -> describe(registry.codec(name)))
                     .toList();
         }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A message with Java types has the same bytes as the plain message that is imported from its exported schema. */
+/** A message or event with Java types has the same bytes as the plain message that is imported from its exported schema. */
 @Tag("slow")
 class PlainEquivalenceTest {
 
@@ -64,7 +64,8 @@ class PlainEquivalenceTest {
     }
 
     static List<TypeCase> cases() {
-        return TypeCase.all();
+        return Stream.concat(TypeCase.all().stream(), TypeCase.events().stream())
+                .toList();
     }
 
     @ParameterizedTest

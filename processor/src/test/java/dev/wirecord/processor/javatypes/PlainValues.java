@@ -63,11 +63,13 @@ final class PlainValues {
 
     private final String absent;
     private final boolean isNullable;
+    private final boolean isEvent;
     private boolean hasReservedValue;
 
     PlainValues(TypeCase type) {
         this.absent = type.absent();
         this.isNullable = type.isNullable();
+        this.isEvent = type.isEvent();
     }
 
     /** Returns whether a present optional had the value that is reserved for empty. */
@@ -101,6 +103,8 @@ final class PlainValues {
             return open.isKnown() ? map(open.constant().orElseThrow(), plain) : unknown(open, plain);
         } else if (value instanceof TemporalAccessor time && ((Class<?>) plain).isRecord()) {
             return struct(plain, time(time));
+        } else if (value instanceof Duration duration && isEvent) {
+            return struct(plain, Map.of("seconds", duration.getSeconds(), "nanos", duration.getNano()));
         } else if (value instanceof String text && plain == ByteBuffer.class) {
             return ByteBuffer.wrap(text.getBytes(UTF_8));
         } else if (value instanceof Enum<?> constant && plain == String.class) {
@@ -207,7 +211,10 @@ final class PlainValues {
             boolean isTested = isNullable
                     && value.getClass().getName().contains("Case")
                     && !component.getName().equals("rows");
-            fields.put(camelCase(component.getName()), isTested ? Optional.ofNullable(field) : field);
+            boolean isImplied = isEvent
+                    && !component.getType().isPrimitive()
+                    && !component.getType().getSimpleName().startsWith("Optional");
+            fields.put(camelCase(component.getName()), isTested || isImplied ? Optional.ofNullable(field) : field);
         }
         return struct(plain, fields);
     }

@@ -13,8 +13,9 @@ import javax.tools.JavaFileObject;
  *
  * @param name the name of the message
  * @param absent the wire value of an empty optional that is not null on the wire
+ * @param isEvent whether the message is declared with {@code @KafkaEvent}
  */
-record TypeCase(String name, String type, String attributes, String absent, String restrictions) {
+record TypeCase(String name, String type, String attributes, String absent, String restrictions, boolean isEvent) {
 
     static final Path TYPES = Path.of("src/test/resources/javatypes/Types.java");
 
@@ -32,9 +33,17 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
         List<TypeCase> cases = new ArrayList<>();
         Folders.text(TYPES.resolveSibling("fields.txt")).lines().skip(1).forEach(line -> {
             String[] cells = (line + "|||").split(" *\\| *", -1);
-            cases.add(new TypeCase("Case" + cases.size(), cells[0], cells[1], cells[2], cells[3]));
+            cases.add(new TypeCase("Case" + cases.size(), cells[0], cells[1], cells[2], cells[3], false));
         });
         return cases;
+    }
+
+    /** Returns the lines that are marked for events, each in an event. */
+    static List<TypeCase> events() {
+        return all().stream()
+                .filter(each -> each.restrictions.contains("event"))
+                .map(each -> new TypeCase("Event" + each.name, each.type, "", "", "", true))
+                .toList();
     }
 
     JavaFileObject source() {
@@ -47,19 +56,21 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
         }
         return Sources.source(
                 "org.example." + name,
-                IMPORTS
-                        + """
+                IMPORTS + """
                 import org.library.Types.*;
 
-                @KafkaMessage(type = MessageType.DATA, versions = "0-3", flexible = "%s")
+                %s
                 public record %s(%s) {
                     public record Row(%s) {}
                 }
-                """.formatted(
-                                        restrictions.contains("flexible") ? "0+" : "1+",
-                                        name,
-                                        String.join(",\n", fields),
-                                        field("nested", "")));
+                """.formatted(annotation(), name, String.join(",\n", fields), field("nested", "")));
+    }
+
+    private String annotation() {
+        return isEvent
+                ? "@KafkaEvent(versions = \"0-3\")"
+                : "@KafkaMessage(type = MessageType.DATA, versions = \"0-3\", flexible = \"%s\")"
+                        .formatted(restrictions.contains("flexible") ? "0+" : "1+");
     }
 
     /** Returns whether a version silently drops a component of the message. */
@@ -72,7 +83,7 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
     }
 
     boolean isNullable() {
-        return attributes.contains("nullable");
+        return attributes.contains("nullable") || (isEvent && !type.matches("Optional.*|Note|[a-z]+"));
     }
 
     String field(String component, String more) {

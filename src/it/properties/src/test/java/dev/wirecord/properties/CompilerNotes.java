@@ -18,6 +18,10 @@ final class CompilerNotes {
     /** Records the notes of the build of {@code current}, which follows {@code previous}. */
     void add(List<String> notes, Generation previous, Declaration current) {
         for (String note : notes) {
+            // These only describe losses and errors that the model allows anyway.
+            if (note.startsWith("[LockTagDropped]") || note.startsWith("[LockEnumClosed]")) {
+                continue;
+            }
             if (note.startsWith("[LockBytesChange]")) {
                 Set<String> named = new HashSet<>(NumberedNames.findIn(note));
                 withBytesChange.addAll(named);

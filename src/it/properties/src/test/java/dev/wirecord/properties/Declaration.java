@@ -10,8 +10,10 @@ import java.util.List;
  * {@link DeclarationValues} creates its values.
  *
  * @param apiKey the API key of a request, or -1 for a message of type {@code DATA}
+ * @param isEvent whether it is written with {@code @KafkaEvent}. The fields still have all of their attributes, and
+ *     {@link FieldSource} omits those that an event implies.
  */
-record Declaration(Struct body, int apiKey, Versions versions, Versions flexible) {
+record Declaration(Struct body, int apiKey, Versions versions, Versions flexible, boolean isEvent) {
 
     /** Returns each declared type once, starting with the message. */
     List<Declared> types() {
@@ -26,7 +28,7 @@ record Declaration(Struct body, int apiKey, Versions versions, Versions flexible
     Declaration replace(ClassName name, Declared replacement) {
         JavaType changed = body.map(
                 type -> type instanceof Declared declared && declared.name().equals(name) ? replacement : type);
-        return new Declaration((Struct) changed, apiKey, versions, flexible);
+        return new Declaration((Struct) changed, apiKey, versions, flexible, isEvent);
     }
 
     /** Returns a copy with a new definition of one type. */
@@ -35,6 +37,11 @@ record Declaration(Struct body, int apiKey, Versions versions, Versions flexible
     }
 
     Declaration withVersions(Versions newVersions, Versions newFlexible) {
-        return new Declaration(body, apiKey, newVersions, newFlexible);
+        return new Declaration(body, apiKey, newVersions, newFlexible, isEvent);
+    }
+
+    /** Returns the same message, written with the other annotation. */
+    Declaration withOtherAnnotation() {
+        return new Declaration(body, apiKey, versions, flexible, !isEvent);
     }
 }

@@ -71,7 +71,7 @@ final class DeclarationSource {
 
     private String struct(Struct struct) {
         List<String> components = new ArrayList<>();
-        struct.fields().forEach(field -> components.add("\n        " + FieldSource.of(field)));
+        struct.fields().forEach(field -> components.add("\n        " + FieldSource.of(field, declaration.isEvent())));
         if (struct.keepsUnknownTags()) {
             components.add("\n        dev.wirecord.type.TaggedFields " + Struct.UNKNOWN_TAGS);
         }
@@ -88,11 +88,11 @@ final class DeclarationSource {
         return struct.equals(declaration.body()) ? messageAnnotation() + header : header;
     }
 
-    private static String retired(Struct struct) {
+    private String retired(Struct struct) {
         return struct.retired().isEmpty()
                 ? ""
                 : struct.retired().stream()
-                        .map(FieldSource::of)
+                        .map(field -> FieldSource.of(field, declaration.isEvent()))
                         .collect(Collectors.joining(", ", "@KafkaRetired public record Retired(", ") {}"));
     }
 
@@ -109,16 +109,27 @@ final class DeclarationSource {
                 .formatted(union.name().simpleName(), String.join(", ", cases), fallback, nested);
     }
 
+    /** Prints the adapter without a static call, whose package a component named {@code java} would obscure. */
     private static String timeAdapter(TimeAdapter adapter) {
         return """
                 public interface %1$s {
                     static long toWire(java.time.Instant time) { return time.toEpochMilli() - %2$dL; }
-                    static java.time.Instant fromWire(long millis) { return java.time.Instant.ofEpochMilli(millis + %2$dL); }
+                    static java.time.Instant fromWire(long millis) { return new java.util.Date(millis + %2$dL).toInstant(); }
                 }
                 """.formatted(adapter.name().simpleName(), adapter.epochMillis());
     }
 
     private String messageAnnotation() {
+        if (declaration.isEvent()) {
+            String versions = "versions = \"" + declaration.versions() + "\", ";
+            return types.stream()
+                    .filter(FieldSource::isNamedByEvent)
+                    .map(adapter -> adapter.name().canonicalName() + ".class")
+                    .collect(Collectors.joining(
+                            ", ",
+                            "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
+                            "})\n"));
+        }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\")\n"
                 .formatted(
                         declaration.apiKey() < 0 ? "DATA" : "REQUEST, apiKey = " + declaration.apiKey(),

@@ -17,6 +17,8 @@ enum Edit {
     ADD_VERSION(ALWAYS, struct(site -> Optional.of(MessageEdits.addVersion(site.declaration())))),
     ADD_FLEXIBLE_VERSION(ALWAYS, struct(MessageEdits::addFlexibleVersion)),
     MAKE_RELEASED_VERSION_FLEXIBLE(NOT_REQUIRED, struct(MessageEdits::makeReleasedVersionFlexible)),
+    RESPELL_WITH_OTHER_ANNOTATION(
+            ALWAYS, struct(site -> Optional.of(site.declaration().withOtherAnnotation()))),
 
     ADD_FIELD(ALWAYS, struct(site -> StructEdits.addField(site, false))),
     ADD_IGNORABLE_FIELD(SOMETIMES, struct(site -> StructEdits.addField(site, true))),
@@ -89,6 +91,7 @@ enum Edit {
     TOGGLE_BOX(ALWAYS, type(TypeEdits::toggleBox)),
     LIST_TO_ARRAY(ALWAYS, container(Kind.LIST, Kind.ARRAY)),
     ARRAY_TO_LIST(ALWAYS, container(Kind.ARRAY, Kind.LIST)),
+    LIST_TO_COLLECTION(ALWAYS, container(Kind.LIST, Kind.COLLECTION)),
     LIST_TO_SET(NOT_REQUIRED, container(Kind.LIST, Kind.SET)),
     SET_TO_LIST(NOT_REQUIRED, container(Kind.SET, Kind.LIST)),
     LIST_TO_MAP(SOMETIMES, type(site -> TypeEdits.toMap(site, Kind.LIST))),
@@ -110,6 +113,8 @@ enum Edit {
     BYTES_TO_LONG_TEXT(ALWAYS, scalar(Scalar.BYTE_ARRAY, Scalar.LONG_TEXT)),
     LONG_TEXT_TO_BYTES(ALWAYS, scalar(Scalar.LONG_TEXT, Scalar.BYTE_BUFFER)),
     STRING_TO_LONG_TEXT(NOT_REQUIRED, scalar(Scalar.STRING, Scalar.LONG_TEXT)),
+    STRING_TO_URI(NOT_REQUIRED, scalar(Scalar.STRING, Scalar.LINK)),
+    EXACT_INSTANT_TO_DURATION(NOT_REQUIRED, scalar(Scalar.EXACT_INSTANT, Scalar.EXACT_DURATION)),
     BUILT_IN_STRUCT_TO_RECORD(NOT_REQUIRED, type(TypeEdits::builtInStructToRecord)),
     SEALED_TO_RECORD(NOT_REQUIRED, type(TypeEdits::sealedToRecord)),
     TO_RANDOM_TYPE(NOT_REQUIRED, type(TypeEdits::toRandomType));
@@ -142,7 +147,7 @@ enum Edit {
     Stream<Declaration> apply(StructSite site, Predicate<Field> isChosen) {
         return editor.apply(site, isChosen)
                 .flatMap(Optional::stream)
-                .filter(edited -> !edited.equals(site.declaration()) && TypeRules.isValid(edited.body()));
+                .filter(edited -> !edited.equals(site.declaration()) && TypeRules.isValid(edited));
     }
 
     private static Editor struct(Function<StructSite, Optional<Declaration>> edit) {

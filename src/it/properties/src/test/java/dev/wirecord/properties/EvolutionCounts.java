@@ -21,6 +21,8 @@ final class EvolutionCounts {
         REJECTED_BY_LOCK,
         /** The edited declaration would not compile without a lock either. */
         INVALID,
+        /** An accepted edit, with or without a note, whose result is an event. */
+        ACCEPTED_IN_EVENT,
         ARRIVED,
         EXPECTED_ERROR,
         KEPT_BYTES,
@@ -61,6 +63,7 @@ final class EvolutionCounts {
                         .filter(edit -> edit.acceptance != Acceptance.NOT_REQUIRED && !accepted.contains(edit))
                         .toList(),
                 "compatible edits that were never accepted");
+        assertTrue(of(Outcome.ACCEPTED_IN_EVENT) > edits / 10, "too few edits of events: " + this);
         assertTrue(of(Outcome.ARRIVED) > 2 * of(Outcome.EXPECTED_ERROR), "too few values arrived: " + this);
         assertTrue(of(Outcome.KEPT_BYTES) > of(Outcome.ARRIVED) / 10, "too few byte comparisons: " + this);
         assertTrue(of(Outcome.FORWARDED_UNKNOWN_CONTENT) > 0, "no unknown content was forwarded: " + this);

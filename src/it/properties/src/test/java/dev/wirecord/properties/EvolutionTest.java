@@ -100,6 +100,9 @@ class EvolutionTest {
         Outcome outcome = outcome(result);
         counts.add(step.edits(), outcome);
         if (result.errors().isEmpty()) {
+            if (step.declaration().isEvent()) {
+                counts.add(Outcome.ACCEPTED_IN_EVENT);
+            }
             releases.accept(step.edits().toString(), step.declaration(), result);
             each.input("the sources", releases.toString());
             new Deployment(releases, each.random(), counts).check();

@@ -18,29 +18,52 @@ final class FieldSource {
 
     private final StringJoiner attributes = new StringJoiner(", ", "@KafkaField(", ") ").setEmptyValue("");
 
-    private FieldSource(Field field) {
+    private FieldSource(Field field, boolean isEvent) {
         addText(!field.schemaName().isEmpty(), "name", field.schemaName());
         // Without `versions`, the range of `tagged` would apply.
         addText(!field.versions().equals(Versions.ALL) || field.tag() >= 0, "versions", field.versions());
         add(field.tag() >= 0, "tag", field.tag());
         addText(field.tag() >= 0 && !field.tagged().equals(field.versions()), "tagged", field.tagged());
-        addText(!field.nullable().isNone(), "nullable", field.nullable());
-        field.defaultValue().ifPresent(value -> addText(true, "defaultValue", text(value)));
+        if (isEvent && TypeRules.isNullableInEvent(field.type())) {
+            addDifferencesFromEvent(field);
+        } else {
+            addText(!field.nullable().isNone(), "nullable", field.nullable());
+            field.defaultValue().ifPresent(value -> addText(true, "defaultValue", text(value)));
+        }
         field.absent().ifPresent(value -> addText(true, "absent", text(value)));
         add(field.ignorable(), "ignorable", true);
         add(field.mapKey(), "mapKey", true);
         TypeRules.arguments(field.type()).forEach(type -> {
-            if (type instanceof Scalar scalar && !scalar.attribute().isEmpty()) {
+            if (type instanceof Scalar scalar
+                    && !scalar.attribute().isEmpty()
+                    && !(isEvent && scalar == Scalar.EXACT_INSTANT)) {
                 attributes.add(scalar.attribute());
             }
-            if (type instanceof Declared declared) {
+            if (type instanceof Declared declared && !(isEvent && isNamedByEvent(declared))) {
                 add(TypeRules.isAdapter(declared), "adapter", declared.name().canonicalName() + ".class");
             }
         });
     }
 
-    static String of(Field field) {
-        return new FieldSource(field).attributes + type(field.type()) + " " + field.component();
+    private void addDifferencesFromEvent(Field field) {
+        boolean isAlwaysNullable = field.nullable().equals(Versions.ALL);
+        addText(!isAlwaysNullable, "nullable", field.nullable());
+        boolean isImplied = field.isNullByDefault()
+                ? isAlwaysNullable
+                : field.nullable().isNone() && field.defaultValue().isEmpty();
+        addText(
+                !isImplied,
+                "defaultValue",
+                field.isNullByDefault() ? "null" : text(field.defaultValue().orElse("")));
+    }
+
+    /** Returns whether the type is an adapter that an event names in its own annotation, and not on each field. */
+    static boolean isNamedByEvent(Declared type) {
+        return type instanceof JavaType.Wrapper wrapper && wrapper.isAdapter();
+    }
+
+    static String of(Field field, boolean isEvent) {
+        return new FieldSource(field, isEvent).attributes + type(field.type()) + " " + field.component();
     }
 
     static String type(JavaType type) {
@@ -63,6 +86,7 @@ final class FieldSource {
             JavaType element = container.element();
             return switch (container.kind()) {
                 case LIST -> "java.util.List<" + boxed(element) + ">";
+                case COLLECTION -> "java.util.Collection<" + boxed(element) + ">";
                 case SET -> "java.util.Set<" + boxed(element) + ">";
                 case ARRAY -> type(element) + "[]";
                 case OPTIONAL -> "java.util.Optional<" + boxed(element) + ">";

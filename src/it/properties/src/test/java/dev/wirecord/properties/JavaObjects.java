@@ -89,7 +89,7 @@ record JavaObjects(ClassLoader loader) {
     /** Creates a container; an optional takes at most one element. */
     Object container(Container type, List<Object> elements) {
         return switch (type.kind()) {
-            case LIST -> elements;
+            case LIST, COLLECTION -> elements;
             case SET -> new LinkedHashSet<>(elements);
             case ARRAY -> array(type.element(), elements);
             case OPTIONAL -> elements.stream().findFirst();

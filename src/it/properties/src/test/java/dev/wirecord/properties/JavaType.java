@@ -186,6 +186,7 @@ sealed interface JavaType
     record Container(Kind kind, JavaType element) implements JavaType {
         enum Kind {
             LIST,
+            COLLECTION,
             SET,
             ARRAY,
             OPTIONAL,

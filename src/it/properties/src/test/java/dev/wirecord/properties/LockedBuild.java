@@ -96,7 +96,7 @@ final class LockedBuild implements AutoCloseable {
     }
 
     private void readLock() throws IOException {
-        String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: data, )", -1);
+        String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: (?:data|event), )", -1);
         header = parts[0];
         for (int i = 1; i < parts.length; i++) {
             blocks.put(parts[i].substring(0, parts[i].indexOf(':')), parts[i]);

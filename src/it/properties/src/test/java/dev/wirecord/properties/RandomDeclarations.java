@@ -30,14 +30,17 @@ final class RandomDeclarations {
                 Size.LARGE);
     }
 
-    /** Returns a request with the given API key, or a message of type {@code DATA} if the key is -1. */
+    /** Returns a request with the given API key, or an event or message of type {@code DATA} if the key is -1. */
     static Declaration generate(Random random, Names names, int apiKey, Size size) {
-        int lowest = random.nextInt(4) == 0 ? 1 : 0;
+        boolean isEvent = apiKey < 0 && random.nextInt(3) == 0;
+        // Most events start at version 1, and most messages at 0.
+        int lowest = (random.nextInt(4) == 0) == isEvent ? 0 : 1;
         Versions versions = Versions.range(lowest, lowest + random.nextInt(4));
-        Versions flexible =
-                random.nextInt(4) == 0 ? Versions.NONE : Versions.from(random.nextInt(versions.highest() + 1));
-        Struct body = new RandomTypes(random, names, flexible, size)
+        Versions flexible = isEvent
+                ? Versions.ALL
+                : random.nextInt(4) == 0 ? Versions.NONE : Versions.from(random.nextInt(versions.highest() + 1));
+        Struct body = new RandomTypes(random, names, flexible, isEvent, size)
                 .struct(names.message(), new RandomTypes.Site(Location.MESSAGE_PACKAGE, versions, 0));
-        return new Declaration(body, apiKey, versions, flexible);
+        return new Declaration(body, apiKey, versions, flexible, isEvent);
     }
 }

@@ -18,16 +18,18 @@ final class RandomFields {
     private final Names names;
     private final RandomTypes.Site site;
     private final Versions flexible;
+    private final boolean isEvent;
     private final List<Field> fields = new ArrayList<>();
     private final Set<String> components = new HashSet<>();
     private final Set<String> schemaNames = new HashSet<>();
     private int nextTag;
 
-    RandomFields(Random random, Names names, RandomTypes.Site site, Versions flexible) {
+    RandomFields(Random random, Names names, RandomTypes.Site site, Versions flexible, boolean isEvent) {
         this.random = random;
         this.names = names;
         this.site = site;
         this.flexible = flexible;
+        this.isEvent = isEvent;
     }
 
     List<Field> all() {
@@ -62,8 +64,10 @@ final class RandomFields {
     Field unnamed(JavaType type, Versions versions, boolean isTagged) {
         return Field.of("", type).with(copy -> {
             copy.versions = versions;
-            copy.nullable = nullable(type, versions, isTagged);
-            copy.defaultValue = defaultValue(type, copy.nullable.contains(versions));
+            boolean isImplied = isEvent && TypeRules.isNullableInEvent(type) && !oneIn(3);
+            copy.nullable = isImplied ? Versions.ALL : nullable(type, versions, isTagged);
+            copy.defaultValue =
+                    isImplied ? Optional.of(Field.Default.NULL) : defaultValue(type, copy.nullable.contains(versions));
             copy.absent = absent(type, copy.nullable);
         });
     }

@@ -47,18 +47,20 @@ final class RandomTypes {
     private final Random random;
     private final Names names;
     private final Versions flexible;
+    private final boolean isEvent;
     private final Size size;
     private final List<Declared> reusable = new ArrayList<>();
 
-    RandomTypes(Random random, Names names, Versions flexible, Size size) {
+    RandomTypes(Random random, Names names, Versions flexible, boolean isEvent, Size size) {
         this.random = random;
         this.names = names;
         this.flexible = flexible;
+        this.isEvent = isEvent;
         this.size = size;
     }
 
     Struct struct(ClassName name, Site site) {
-        RandomFields fields = new RandomFields(random, names, site, flexible);
+        RandomFields fields = new RandomFields(random, names, site, flexible, isEvent);
         int count = site.depth() == 0 ? 1 + random.nextInt(size.maxFields()) : random.nextInt(4);
         for (int i = 0; i < count; i++) {
             Field field = fields.add(
@@ -98,7 +100,11 @@ final class RandomTypes {
     }
 
     private Scalar scalar() {
-        return pick(random, List.of(Scalar.values()));
+        return pick(
+                random,
+                Stream.of(Scalar.values())
+                        .filter(each -> each.occursIn(isEvent))
+                        .toList());
     }
 
     private Boxed boxed() {
@@ -141,7 +147,7 @@ final class RandomTypes {
 
     /** Returns a record with the layout of a map entry. */
     private Struct pair(ClassName name, Site site) {
-        RandomFields fields = new RandomFields(random, names, site, flexible);
+        RandomFields fields = new RandomFields(random, names, site, flexible, isEvent);
         fields.addPlain(next(site.within(name), TypeRules::isKey));
         fields.addPlain(next(site.within(name), type -> type != Scalar.RECORDS && TypeRules.isComponent(type)));
         return new Struct(name, fields.all(), List.of(), false);

@@ -7,6 +7,7 @@ import dev.wirecord.type.LongText;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,7 @@ enum Scalar implements JavaType {
             Wire.FIXED,
             LocalTime.MIDNIGHT,
             random -> dateTime(random).toLocalTime()),
+    LINK(URI.class, Wire.STRING, URI.create(""), Scalar::uri),
     STRING(String.class, Wire.STRING, "", Scalar::text),
     LONG_TEXT(String.class, Wire.BYTES, "", random -> text(random) + "ä".repeat(random.nextInt(50) == 0 ? 20_000 : 0)),
     BYTE_ARRAY(byte[].class, Wire.BYTES, new byte[0], Scalar::bytes),
@@ -55,6 +57,11 @@ enum Scalar implements JavaType {
             Wire.STRUCT,
             Instant.EPOCH,
             random -> dateTime(random).toInstant(ZoneOffset.UTC)),
+    EXACT_DURATION(
+            Duration.class,
+            Wire.STRUCT,
+            Duration.ZERO,
+            random -> Duration.ofSeconds(number(random), random.nextInt(2) * (long) random.nextInt(1_000_000_000))),
     DATE_TIME(LocalDateTime.class, Wire.STRUCT, LocalDate.EPOCH.atStartOfDay(), Scalar::dateTime),
     OFFSET_DATE_TIME(
             OffsetDateTime.class,
@@ -104,6 +111,11 @@ enum Scalar implements JavaType {
         };
     }
 
+    /** Returns whether an event, or else a message, can have the type. They map times differently. */
+    boolean occursIn(boolean isEvent) {
+        return isEvent ? this != INSTANT && this != DURATION : this != EXACT_DURATION;
+    }
+
     Class<?> boxedClass() {
         return MethodType.methodType(javaClass).wrap().returnType();
     }
@@ -134,6 +146,10 @@ enum Scalar implements JavaType {
             text.append(pick(random, pieces));
         }
         return text.toString();
+    }
+
+    private static URI uri(Random random) {
+        return URI.create(pick(random, List.of("", "urn:a", "../ä", "https://[::1]:9/a%20b?$L#" + number(random))));
     }
 
     private static byte[] bytes(Random random) {

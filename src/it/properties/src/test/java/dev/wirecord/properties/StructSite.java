@@ -96,7 +96,7 @@ record StructSite(Declaration declaration, Struct struct, Versions versions, Ran
     }
 
     RandomTypes types() {
-        return new RandomTypes(random, names, declaration.flexible(), RandomTypes.Size.SMALL);
+        return new RandomTypes(random, names, declaration.flexible(), declaration.isEvent(), RandomTypes.Size.SMALL);
     }
 
     /** Returns a small random type that is valid in the given message versions. */
@@ -111,7 +111,12 @@ record StructSite(Declaration declaration, Struct struct, Versions versions, Ran
     /** Returns a field with a new name and random attributes, for the message versions from {@code first}. */
     Field newField(JavaType type, int first, boolean isTagged) {
         Versions range = Versions.from(first);
-        return new RandomFields(random, names, typeSite(Versions.range(first, first)), declaration.flexible())
+        return new RandomFields(
+                        random,
+                        names,
+                        typeSite(Versions.range(first, first)),
+                        declaration.flexible(),
+                        declaration.isEvent())
                 .unnamed(type, range, isTagged)
                 .with(copy -> {
                     copy.component = names.newMember();

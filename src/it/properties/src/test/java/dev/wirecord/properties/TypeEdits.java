@@ -26,6 +26,7 @@ final class TypeEdits {
     private static final Map<Scalar, List<Scalar>> STRUCT_LAYOUTS = Map.of(
             Scalar.DECIMAL, List.of(Scalar.INT, Scalar.BYTE_ARRAY),
             Scalar.EXACT_INSTANT, List.of(Scalar.LONG, Scalar.INT),
+            Scalar.EXACT_DURATION, List.of(Scalar.LONG, Scalar.INT),
             Scalar.DATE_TIME, List.of(Scalar.LONG, Scalar.INT),
             Scalar.OFFSET_DATE_TIME, List.of(Scalar.LONG, Scalar.INT, Scalar.INT),
             Scalar.ZONED_DATE_TIME, List.of(Scalar.LONG, Scalar.INT, Scalar.STRING));

@@ -10,6 +10,7 @@ import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
 import dev.wirecord.properties.Scalar.Wire;
 import dev.wirecord.schema.Versions;
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,9 +19,15 @@ final class TypeRules {
 
     private TypeRules() {}
 
-    /** Returns whether the type and all types within it are valid. An edit can make a generated type invalid. */
-    static boolean isValid(JavaType type) {
-        return type.walk().allMatch(TypeRules::hasValidParts);
+    /** Returns whether the annotation and all types are valid. An edit can make a generated declaration invalid. */
+    static boolean isValid(Declaration declaration) {
+        boolean isEvent = declaration.isEvent();
+        return (!isEvent || (declaration.apiKey() < 0 && declaration.flexible().equals(Versions.ALL)))
+                && declaration
+                        .body()
+                        .walk()
+                        .allMatch(
+                                type -> type instanceof Scalar scalar ? scalar.occursIn(isEvent) : hasValidParts(type));
     }
 
     private static boolean hasValidParts(JavaType type) {
@@ -66,7 +73,7 @@ final class TypeRules {
                         ? field.nullable().contains(field.versions())
                         : leaf instanceof EnumType enumType
                                 ? enumType.constants().contains(value)
-                                : hasLiterals(leaf));
+                                : hasLiterals(leaf) && (leaf != Scalar.LINK || value instanceof URI));
     }
 
     /** Returns whether the type is a scalar whose values can be a {@code defaultValue}. */
@@ -94,7 +101,7 @@ final class TypeRules {
 
     static boolean isElement(Kind kind, JavaType element) {
         return switch (kind) {
-            case LIST -> !isArray(element) && !isOptional(element);
+            case LIST, COLLECTION -> !isArray(element) && !isOptional(element);
             case SET -> isKey(element) || isStruct(element.unwrapped());
             case ARRAY -> element != Scalar.BYTE && isElement(Kind.LIST, element);
             case OPTIONAL -> !isOptional(element);
@@ -107,6 +114,7 @@ final class TypeRules {
         return isFixedSize(leaf)
                 || leaf instanceof EnumType
                 || leaf == Scalar.STRING
+                || leaf == Scalar.LINK
                 || leaf == Scalar.LONG_TEXT
                 || leaf == Scalar.BYTE_BUFFER;
     }
@@ -128,6 +136,11 @@ final class TypeRules {
         JavaType leaf = type.unwrapped();
         boolean isTimeStruct = leaf instanceof Scalar scalar && scalar.wire == Wire.STRUCT && leaf != Scalar.DECIMAL;
         return !isPrimitive(type) && (isFixedSize(leaf) || leaf instanceof EnumType || isTimeStruct);
+    }
+
+    /** Returns whether an event makes a component of the type nullable, and null by default. */
+    static boolean isNullableInEvent(JavaType type) {
+        return !isPrimitive(type) && !isOptional(type);
     }
 
     static boolean isPrimitive(JavaType type) {
