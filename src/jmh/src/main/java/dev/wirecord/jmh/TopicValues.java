@@ -44,12 +44,16 @@ public class TopicValues {
     /** Sets up only the measured library, because loading the others would slow down the start of every fork. */
     @Setup(Level.Trial)
     public void setUp(BenchmarkParams params) {
-        Function<Shape, Format<?>> library = library(params.getBenchmark().replaceFirst(".*serialize", ""));
+        Function<Shape, Format<?>> library = library(side(params));
         Format.warmUp(library, profile);
         format = library.apply(shape);
     }
 
-    private static Function<Shape, Format<?>> library(String side) {
+    static String side(BenchmarkParams params) {
+        return params.getBenchmark().replaceFirst(".*serialize", "");
+    }
+
+    static Function<Shape, Format<?>> library(String side) {
         return switch (side) {
             case "Ours" -> WirecordFormats.SERDE::of;
             case "Bare" -> WirecordFormats.BARE::of;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.DecoderFactory;
@@ -55,10 +56,14 @@ public final class AvroFormats {
     }
 
     private static <T, M> Format<T> of(Shape shape, Class<T> type, Class<M> avroType, Function<T, M> build) {
+        return of(new Values(shape)::next, type, avroType, build);
+    }
+
+    static <T, M> Format<T> of(Supplier<?> values, Class<T> type, Class<M> avroType, Function<T, M> build) {
         // Avro instantiates only classes that the application has listed.
         System.setProperty("org.apache.avro.SERIALIZABLE_PACKAGES", avroType.getPackageName());
         SpecificData.getForClass(avroType).setCustomCoders(true);
-        return new Format<>(shape, type, serializer(avroType, build), deserializer(avroType), build);
+        return new Format<>(values, type, serializer(avroType, build), deserializer(avroType), build);
     }
 
     private static <T, M> Serializer<T> serializer(Class<M> avroType, Function<T, M> build) {

@@ -3,6 +3,7 @@ package dev.wirecord.jmh.value;
 import java.lang.reflect.Array;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -30,9 +31,19 @@ public final class Format<T> {
      *
      * @param expected converts a record to what the deserializer must return for it
      */
-    @SuppressWarnings("unchecked") // The array is created for that type.
     Format(
             Shape shape,
+            Class<T> type,
+            Serializer<T> serializer,
+            Deserializer<?> deserializer,
+            Function<T, ?> expected) {
+        this(new Values(shape)::next, type, serializer, deserializer, expected);
+    }
+
+    /** Creates a format for values that are not of a {@link Shape}. */
+    @SuppressWarnings("unchecked") // The array is created for that type.
+    Format(
+            Supplier<?> source,
             Class<T> type,
             Serializer<T> serializer,
             Deserializer<?> deserializer,
@@ -40,9 +51,8 @@ public final class Format<T> {
         this.serializer = serializer;
         this.deserializer = deserializer;
         this.values = (T[]) Array.newInstance(type, SLOTS);
-        Values source = new Values(shape);
         for (int i = 0; i < SLOTS; i++) {
-            values[i] = type.cast(source.next());
+            values[i] = type.cast(source.get());
         }
         for (int i = 0; i < SLOTS; i++) {
             serialized[i] = serializer.serialize(TOPIC, values[i]);

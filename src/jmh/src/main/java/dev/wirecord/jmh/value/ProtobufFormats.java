@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Protobuf's generated classes. Serializing includes building the message, because a message caches its size.
@@ -28,8 +29,13 @@ public final class ProtobufFormats {
 
     private static <T, M extends MessageLite> Format<T> of(
             Shape shape, Class<T> type, Function<T, M> build, Parser<M> parser) {
+        return of(new Values(shape)::next, type, build, parser);
+    }
+
+    static <T, M extends MessageLite> Format<T> of(
+            Supplier<?> values, Class<T> type, Function<T, M> build, Parser<M> parser) {
         return new Format<>(
-                shape,
+                values,
                 type,
                 (topic, value) -> build.apply(value).toByteArray(),
                 (topic, bytes) -> parse(parser, bytes),

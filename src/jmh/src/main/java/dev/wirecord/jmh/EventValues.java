@@ -1,0 +1,76 @@
+package dev.wirecord.jmh;
+
+import dev.wirecord.jmh.value.EventFormats;
+import dev.wirecord.jmh.value.Format;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
+
+/** Measures a {@code @KafkaEvent} as {@link TopicValues} measures messages, beside Protobuf and Avro. */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+public class EventValues {
+
+    /** How often the library serializes and deserializes every shape of {@link TopicValues} first. */
+    @Param("2000")
+    public int profile;
+
+    private Format<?> format;
+
+    @Setup(Level.Trial)
+    public void setUp(BenchmarkParams params) {
+        String side = TopicValues.side(params);
+        Format.warmUp(TopicValues.library(side), profile);
+        format = switch (side) {
+            case "Ours" -> EventFormats.serde();
+            case "Rebuilt" -> EventFormats.rebuilt();
+            case "Protobuf" -> EventFormats.protobuf();
+            case "Avro" -> EventFormats.avro();
+            default -> throw new IllegalArgumentException("unknown side: " + side);
+        };
+    }
+
+    @Benchmark
+    public byte[] serializeOurs() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public byte[] serializeRebuilt() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public byte[] serializeProtobuf() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public byte[] serializeAvro() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public Object deserializeOurs() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeProtobuf() {
+        return format.deserialize();
+    }
+
+    @Benchmark
+    public Object deserializeAvro() {
+        return format.deserialize();
+    }
+}
