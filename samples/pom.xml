@@ -32,6 +32,20 @@
       <artifactId>wirecord-processor</artifactId>
       <type>pom</type>
     </dependency>
+    <!-- Only the event sample needs these three. The tests also compare bytes with kafka-clients. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-serde</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Compiles the types and defaults that the manual lists. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -44,12 +58,7 @@
       <artifactId>wirecord-oracle</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- kafka-clients is the oracle for bytes, the broker the oracle for behaviour. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <scope>test</scope>
-    </dependency>
+    <!-- The broker is the oracle for behaviour. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>

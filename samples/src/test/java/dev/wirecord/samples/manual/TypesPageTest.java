@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaUnknown;
@@ -12,6 +13,7 @@ import dev.wirecord.annotation.KafkaValue;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
@@ -24,13 +26,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigDecimal;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.DayOfWeek;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -106,26 +107,23 @@ class TypesPageTest {
     // end::manual[]
 
     // tag::manual[]
-    static final class Uris {
-        static String toWire(URI uri) {
-            return uri.toString();
+    static final class Locales {
+        static String toWire(Locale locale) {
+            return locale.toLanguageTag();
         }
 
-        static URI fromWire(String text) throws URISyntaxException {
-            return new URI(text);
+        static Locale fromWire(String tag) {
+            return Locale.forLanguageTag(tag);
         }
     }
 
-    @KafkaMessage(type = MessageType.DATA, versions = "0")
-    record Links(@KafkaField(adapter = Uris.class) List<URI> targets) {}
+    @KafkaEvent(adapters = Locales.class)
+    record Translated(List<Locale> languages) {}
     // end::manual[]
 
     // tag::manual[]
-    @KafkaMessage(type = MessageType.DATA, versions = "0")
-    record Shipped(
-            Long order_id,
-            DayOfWeek day,
-            @KafkaField(nullable = "0+") Integer parcels) {}
+    @KafkaEvent
+    record Shipped(Long id, String source, int count, Instant at) {}
     // end::manual[]
 
     // tag::manual[]
@@ -185,7 +183,7 @@ class TypesPageTest {
             TypesPageTest_ReplicaCodec.INSTANCE,
             TypesPageTest_CartCodec.INSTANCE,
             TypesPageTest_BillCodec.INSTANCE,
-            TypesPageTest_LinksCodec.INSTANCE);
+            TypesPageTest_TranslatedCodec.INSTANCE);
 
     @Test
     void examplesPrintWhatThePageShows() {
@@ -204,10 +202,10 @@ class TypesPageTest {
 
     @Test
     void adapterAppliesToListElements() {
-        Links links = new Links(List.of(URI.create("a")));
+        Translated translated = new Translated(List.of(Locale.GERMAN));
 
-        assertEquals("00 00 00 01 00 01 61", encode(links));
-        assertEquals(links, decode(Links.class, encode(links)));
+        assertEquals("02 03 64 65 00", encode(translated));
+        assertEquals(translated, decode(Translated.class, encode(translated)));
     }
 
     @Test
@@ -261,7 +259,7 @@ class TypesPageTest {
 
     private void examples(PrintWriter out) {
         // tag::manual[]
-        out.println(encode(new Shipped(7L, DayOfWeek.FRIDAY, null)));
+        out.println(encode(new Shipped(7L, null, 2, Instant.ofEpochSecond(1, 5))));
         // end::manual[]
 
         // tag::manual[]
@@ -307,11 +305,15 @@ class TypesPageTest {
 
     @SuppressWarnings("unchecked") // records are final, so the runtime class is T
     private <T extends Record> String encode(T message) {
-        return HEX.formatHex(registry.codec((Class<T>) message.getClass()).at(0).encode(message));
+        return HEX.formatHex(firstVersion((Class<T>) message.getClass()).encode(message));
     }
 
     private <T> T decode(Class<T> type, String hex) {
-        return registry.codec(type).at(0).decode(HEX.parseHex(hex));
+        return firstVersion(type).decode(HEX.parseHex(hex));
+    }
+
+    private <T> VersionedCodec<T> firstVersion(Class<T> type) {
+        return registry.codec(type).at(registry.codec(type).versions().lowest());
     }
 
     private static List<String> normalized(List<String> examples) {

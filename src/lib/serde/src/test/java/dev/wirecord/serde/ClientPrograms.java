@@ -2,7 +2,6 @@ package dev.wirecord.serde;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +21,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.errors.RecordDeserializationException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -78,34 +72,7 @@ public final class ClientPrograms {
     }
 
     public void skipAForeignRecord() throws Exception {
-        String topic = "mixed-" + release;
-        Map<String, Object> configs = Map.of("bootstrap.servers", bootstrapServers);
-        // tag::manual[]
-        Serde<Order> orders = WirecordSerde.of(Order.class, "0+");
-
-        var producer = new KafkaProducer<>(configs, new StringSerializer(), orders.serializer());
-        var consumer = new KafkaConsumer<>(configs, new StringDeserializer(), orders.deserializer());
-        // end::manual[]
-        try (producer;
-                consumer;
-                var json = new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
-            Topics.send(json, topic, "a", "{\"item\":\"tea\"}");
-            Topics.send(producer, topic, "b", order(1));
-
-            var error = assertThrows(RecordDeserializationException.class, () -> Topics.read(consumer, topic, 0, 1));
-
-            assertEquals(
-                    Manual.PAGE.blocks("text").get(0),
-                    assertInstanceOf(SerializationException.class, error.getCause())
-                            .getMessage()
-                            .replace(topic, "orders"));
-            assertEquals(
-                    "{\"item\":\"tea\"}",
-                    StandardCharsets.UTF_8.decode(error.valueBuffer()).toString());
-            assertEquals(
-                    order(1),
-                    Topics.read(consumer, topic, error.offset() + 1, 1).get(0).value());
-        }
+        EventProgram.skipAForeignRecord(bootstrapServers, "mixed-" + release);
     }
 
     /** Sums in a state store that is written in version 0, then restored from its changelog and written in version 1. */
@@ -161,6 +128,8 @@ public final class ClientPrograms {
                 Manual.PAGE.blocks("properties").get(0).replace("com.example.", "dev.wirecord.serde.")));
         Map<String, Object> configs =
                 new HashMap<>(Map.of("bootstrap.servers", bootstrapServers, "fetch.max.wait.ms", 50));
+        // Unlike the manual's events, these messages have no default range.
+        properties.putAll(Map.of("wirecord.key.version", "0+", "wirecord.value.version", "0+"));
         properties.forEach((name, value) -> configs.put((String) name, value));
         return configs;
     }

@@ -13,7 +13,7 @@ final class Manual {
     /** Returns the declarations of the record, oldest first. */
     static List<String> records() {
         return PAGE.blocks("java").stream()
-                .filter(block -> block.startsWith("@KafkaMessage"))
+                .filter(block -> block.startsWith("@KafkaEvent"))
                 .toList();
     }
 }

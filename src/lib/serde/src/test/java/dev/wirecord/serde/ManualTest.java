@@ -20,13 +20,13 @@ class ManualTest {
     void encodesWithoutAClient() {
         Order order = new Order("tea", 3, Optional.empty());
         // tag::manual[]
-        ToIntFunction<Order> version = OrderCodec.INSTANCE.lowestVersionIn(Versions.parse("0+"));
+        ToIntFunction<Order> version = OrderCodec.INSTANCE.lowestVersionIn(Versions.parse("1+"));
 
         byte[] bytes = OrderCodec.INSTANCE.encodeWithVersion(order, version.applyAsInt(order));
         Order decoded = OrderCodec.INSTANCE.decodeWithVersion(bytes);
         // end::manual[]
 
-        assertEquals("0000047465610000000300", HexFormat.of().formatHex(bytes));
+        assertEquals("000104746561000000030000", HexFormat.of().formatHex(bytes));
         assertEquals(order, decoded);
     }
 
@@ -47,7 +47,7 @@ class ManualTest {
     @Test
     void everyJavaExampleIsFromATest() {
         List<String> tested = new ArrayList<>();
-        for (Class<?> type : List.of(ClientPrograms.class, ShopListener.class, ManualTest.class)) {
+        for (Class<?> type : List.of(EventProgram.class, ShopListener.class, ManualTest.class)) {
             tested.addAll(JavaSource.ofTest(type).examples());
         }
 

@@ -50,7 +50,7 @@ final class ShopStreams implements AutoCloseable {
         configs.put("linger.ms", 5);
         configs.put("fetch.max.wait.ms", 50);
         configs.put("heartbeat.interval.ms", 200);
-        streams = new KafkaStreams(topology(WirecordSerde.of(orderType, "0+")), configs);
+        streams = new KafkaStreams(topology(WirecordSerde.of(orderType)), configs);
         streams.setUncaughtExceptionHandler(error -> {
             failure.set(error);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;

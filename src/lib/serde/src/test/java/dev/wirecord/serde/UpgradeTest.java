@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes two instances of a Kafka Streams application and of a Spring listener through the rolling upgrade of serde.md, on
- * a real broker. The two generations of the record are the manual's, compiled separately against one wire lock.
+ * a real broker. The generations of the record are the manual's, compiled separately against one wire lock.
  */
 @Tag("broker")
 class UpgradeTest {
@@ -69,10 +69,13 @@ class UpgradeTest {
     @BeforeEach
     void compileAndConnect() throws Exception {
         List<String> records = Manual.records();
-        String lock = "-Awirecord.lock=" + directory.resolve("wire.lock");
-        assertEquals(2, records.size());
-        oldOrder = Generation.compile(directory.resolve("old"), "Order", records.get(0), lock);
-        newOrder = Generation.compile(directory.resolve("new"), "Order", records.get(1), lock);
+        Path file = directory.resolve("wire.lock");
+        String lock = "-Awirecord.lock=" + file;
+        assertEquals(3, records.size());
+        Generation.compile(directory.resolve("first"), "Order", records.get(0), lock);
+        oldOrder = Generation.compile(directory.resolve("old"), "Order", records.get(1), lock);
+        Files.writeString(file, Files.readString(file).replace("as enum", "as enum fallback 1+"));
+        newOrder = Generation.compile(directory.resolve("new"), "Order", records.get(2), lock);
         topics = new ShopTopics(bootstrapServers);
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrapServers, "linger.ms", 0),
@@ -105,9 +108,9 @@ class UpgradeTest {
         sendUnreadable("0007 01");
         for (int id = 1; id + 1 < ORDERS; id += 3) {
             sendOld(id);
-            sendNew(id + 1, "0-0", Optional.empty());
+            sendNew(id + 1, "1-1", null);
         }
-        assertThrows(SerializationException.class, () -> sendNew(0, "0-0", Optional.of("too early")));
+        assertThrows(SerializationException.class, () -> sendNew(0, "1-1", "too early"));
         awaitResults("with both generations");
         List<Integer> after = activity();
         for (int i = 0; i < before.size(); i++) {
@@ -125,12 +128,12 @@ class UpgradeTest {
         checkJoin("after all readers are upgraded");
 
         // The producer's ceiling is removed.
-        sendUnreadable("0001 04616e");
+        sendUnreadable("0002 04616e");
         for (int id = 0; id < ORDERS; id += 4) {
-            sendNew(id, "0+", Optional.of("note " + id));
+            sendNew(id, "1+", "note " + id);
         }
-        awaitResults("with version 1");
-        checkJoin("with version 1");
+        awaitResults("with version 2");
+        checkJoin("with version 2");
     }
 
     private void start(String name, Class<?> orderType) throws Exception {
@@ -167,10 +170,10 @@ class UpgradeTest {
     private void sendOld(int id) throws Exception {
         quantity++;
         Object order = Generation.create(oldOrder, customer(id), quantity, status(oldOrder, PAID), TaggedFields.EMPTY);
-        send(id, serialize(oldOrder, "0+", order), newOrder(id, PAID, "", Optional.empty()));
+        send(id, serialize(oldOrder, "1+", order), newOrder(id, PAID, null, null));
     }
 
-    private void sendNew(int id, String versions, Optional<String> note) throws Exception {
+    private void sendNew(int id, String versions, String note) throws Exception {
         quantity++;
         Object order = newOrder(id, SHIPPED, "coupon " + id, note);
         send(id, serialize(newOrder, versions, order), order);
@@ -243,8 +246,7 @@ class UpgradeTest {
         assertEquals(expected, seen, what);
     }
 
-    private Object newOrder(int id, int status, String coupon, Optional<String> note)
-            throws ReflectiveOperationException {
+    private Object newOrder(int id, int status, String coupon, String note) throws ReflectiveOperationException {
         return Generation.create(
                 newOrder, customer(id), quantity, status(newOrder, status), coupon, note, TaggedFields.EMPTY);
     }
