@@ -98,6 +98,37 @@ class RoundsTest {
     }
 
     @Test
+    void aWaitingMessageDecidesTheBuilderThatItSharesWithAnEvent() {
+        Compilation compilation = compile(
+                writing(struct("Part")),
+                source("org.example.Shared", "public record Shared(String name) {}"),
+                source("org.example.Event", "@KafkaEvent public record Event(Shared shared) {}"),
+                message("org.example.Waiting", "Part part, Shared shared"));
+        assertEquals(List.of("Event", "Waiting"), codecs(compilation));
+        assertThat(compilation).generatedSourceFile("org.example.EventBuilder");
+        assertThat(compilation)
+                .generatedSourceFile("org.example.SharedBuilder")
+                .contentsAsUtf8String()
+                .contains("String name = \"\";");
+    }
+
+    @Test
+    void anEventWhoseAdapterComesWithTheNextRound() {
+        Compilation compilation = compile(
+                writing(new Written("org.example.Letters", """
+                        package org.example;
+                        interface Letters {
+                            static int toWire(char letter) { return letter; }
+                            static char fromWire(int wire) { return (char) wire; }
+                        }
+                        """)),
+                source(
+                        "org.example.Event",
+                        "@KafkaEvent(adapters = Letters.class) public record Event(char letter) {}"));
+        assertEquals(List.of("Event"), codecs(compilation));
+    }
+
+    @Test
     void aStructOfAStructWhoseTypeComesTwoRoundsLater() {
         Compilation compilation = compile(
                 writing(struct("Unrelated"), struct("Part")),

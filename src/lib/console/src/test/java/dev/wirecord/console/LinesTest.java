@@ -11,16 +11,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.json.AsJson;
 import dev.wirecord.support.Page;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -75,6 +79,21 @@ class LinesTest {
         assertArrayEquals(ORDER.bytes(1), parse(LINE).value());
         assertArrayEquals(
                 ORDER.bytes(0), parse(print(record(null, ORDER.bytes(0)))).value());
+    }
+
+    // Version 0 shows that the default range starts at 1.
+    @KafkaEvent(versions = "0-1", adapters = AsJson.class)
+    record Run(@Nullable Long id, Duration took, URI link, Object input) {}
+
+    @Test
+    void anEventIsWrittenFromVersion1WithItsNulls() throws IOException {
+        configs.put("value.schema.file", export(Run.class));
+        byte[] stored = LinesTest_RunCodec.INSTANCE.encodeWithVersion(
+                new Run(null, Duration.ofNanos(5), URI.create("urn:a"), List.of(1)), 1);
+        String line = json("{'id':null,'took':'PT0.000000005S','link':'urn:a','input':'[1]'}");
+
+        assertArrayEquals(stored, parse(line).value());
+        assertArrayEquals(stored, parse(print(record(null, stored))).value());
     }
 
     @Test

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -64,6 +66,24 @@ class FormatsTest {
         String message = assertThrows(SerializationException.class, () -> schema.serialize(Parcel.of("a", 0, 1)))
                 .getMessage();
         assertTrue(message.startsWith("Failed to serialize data: Parcel") && message.contains("draft"), message);
+    }
+
+    // Version 0 shows that the default range starts at 1.
+    @KafkaEvent(versions = "0-1")
+    record Scanned(String depot, Duration took) {}
+
+    @Test
+    void anEventNeedsNoVersionInSinksOrState() throws Exception {
+        Scanned event = new Scanned(null, Duration.ofNanos(5));
+        String hex = "0001" + "00" + "01" + "0000000000000000" + "00000005" + "00" + "00";
+        var sink = InstantiationUtil.clone(WirecordSerializationSchema.of(Scanned.class));
+        var state = TypeInfoTest.serializer(WirecordTypeInfo.of(Scanned.class));
+
+        assertEquals(hex, HexFormat.of().formatHex(sink.serialize(event)));
+        assertEquals(List.of(event), read(WirecordDeserializationSchema.of(Scanned.class), sink.serialize(event)));
+        assertEquals("12" + hex, TypeInfoTest.write(state, event));
+        assertEquals(event, TypeInfoTest.read(state, "12" + hex));
+        assertEquals(event, state.copy(event));
     }
 
     @Test
@@ -130,8 +150,8 @@ class FormatsTest {
         assertThrows(IllegalArgumentException.class, () -> WirecordTypeInfo.of(Parcel.class, "latest"));
     }
 
-    private static List<Parcel> read(DeserializationSchema<Parcel> schema, byte[]... messages) throws IOException {
-        List<Parcel> values = new ArrayList<>();
+    private static <T> List<T> read(DeserializationSchema<T> schema, byte[]... messages) throws IOException {
+        List<T> values = new ArrayList<>();
         for (byte[] message : messages) {
             schema.deserialize(message, new ListCollector<>(values));
         }

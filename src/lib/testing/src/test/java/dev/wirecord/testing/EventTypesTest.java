@@ -4,18 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.type.ExactInstant;
 import dev.wirecord.type.LongText;
 import dev.wirecord.type.OpenEnum;
+import java.net.URI;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +59,31 @@ class EventTypesTest {
         Drifting {
             paid_at = paid_at.plusNanos(1);
         }
+    }
+
+    @KafkaEvent(versions = "1-2", adapters = LongText.class)
+    record Shorthand(
+            Long id,
+            Instant at,
+            Set<Duration> delays,
+            URI link,
+            Collection<Line> lines,
+            DayOfWeek day,
+            @KafkaField(tag = 0) String note,
+            @KafkaField(versions = "2+") Duration timeout) {}
+
+    @KafkaEvent
+    record LosesNull(String note) {
+        @Override
+        public String note() {
+            return note == null ? "" : note;
+        }
+    }
+
+    @Test
+    void anEventIsCheckedWithNulls() {
+        RoundTrip.check(Shorthand.class);
+        assertThrows(AssertionError.class, () -> RoundTrip.check(LosesNull.class));
     }
 
     @Test

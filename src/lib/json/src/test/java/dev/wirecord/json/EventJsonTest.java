@@ -1,0 +1,62 @@
+package dev.wirecord.json;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.codec.MessageCodec;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests an event whose annotation names {@link AsJson}. */
+class EventJsonTest {
+
+    record Step(@Nullable Object input, @Nullable JsonNode output) {}
+
+    @KafkaEvent(adapters = AsJson.class)
+    record Run(Long id, Instant at, Duration took, URI link, Map<String, Object> labels, Collection<Step> steps) {}
+
+    private static final MessageCodec<Run> CODEC = EventJsonTest_RunCodec.INSTANCE;
+
+    @Test
+    void valuesHaveTheirReadableForms() {
+        assertJson(
+                "{'id':7,'at':'1970-01-01T00:00:01.000000005Z','took':'PT-0.25S','link':'urn:a','labels':'{\\'a\\':[1]}',"
+                        + "'steps':[{'input':'true','output':'2'},{'input':null,'output':null}]}",
+                new Run(
+                        7L,
+                        Instant.ofEpochSecond(1, 5),
+                        Duration.ofMillis(-250),
+                        URI.create("urn:a"),
+                        Map.of("a", List.of(1)),
+                        List.of(new Step(true, IntNode.valueOf(2)), new Step(null, null))));
+    }
+
+    @Test
+    void everyReferenceCanBeNull() {
+        assertJson(
+                "{'id':null,'at':null,'took':null,'link':null,'labels':null,'steps':null}",
+                new EventJsonTest_RunBuilder().build());
+    }
+
+    private static void assertJson(String singleQuoted, Run run) {
+        String json = singleQuoted.replace('\'', '"');
+        byte[] stored = CODEC.encodeWithVersion(run, 1);
+        WirecordJson<Run> typed = WirecordJson.of(CODEC).withReadableValues();
+        SchemaJson bySchema = SchemaJson.of(CODEC.schema()).withReadableValues();
+
+        assertEquals(run, CODEC.decodeWithVersion(stored));
+        assertEquals(json, typed.toJson(run, 1));
+        assertEquals(run, typed.fromJson(json, 1));
+        assertEquals(json, bySchema.toJson(stored));
+        assertArrayEquals(stored, bySchema.fromJson(json, 1));
+    }
+}
