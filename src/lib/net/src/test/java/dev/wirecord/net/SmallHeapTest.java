@@ -55,6 +55,8 @@ class SmallHeapTest {
             for (int i = 0; i < 1000; i++) {
                 RawClient client = new RawClient(address);
                 clients.add(client);
+                // Otherwise the end of each write can wait for a delayed ACK.
+                client.socket().setTcpNoDelay(true);
                 client.add(12, produce)
                         .add(12, MockRequests.fetch("orders", 1, 0))
                         .send();
