@@ -188,12 +188,12 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static int writePaymentVersions0To1(Output out, int at, PaymentStruct payment) {
-        requirePaymentRepresentable(out, payment);
+        requirePaymentRepresentable(payment);
 
         boolean hasCard = payment.card() != null;
         boolean hasCash = payment.cash() != null;
         at = out.putUnsignedVarint(at, (hasCard ? 1 : 0) + (hasCash ? 1 : 0)
-                + payment.unknownCases().size());
+                + emptyIfNull(payment.unknownCases()).size());
         if (hasCard) {
             int start = out.beginTaggedField(at, 0);
             at = start;
@@ -208,17 +208,14 @@ public final class OrderCodec extends MessageCodec<Order> {
             at = writeCashVersions0To1(out, at, payment.cash());
             at = out.endTaggedField(start, at);
         }
-        return payment.unknownCases().put(out, at, 2);
+        return emptyIfNull(payment.unknownCases()).put(out, at, 2);
     }
 
     /**
      * Refuses what the version cannot carry, rather than dropping it.
      */
-    private static void requirePaymentRepresentable(Output out, PaymentStruct payment) {
+    private static void requirePaymentRepresentable(PaymentStruct payment) {
         requireNonNull(payment, "Payment");
-        if (out.looksForNulls()) {
-            requireNonNull(payment.unknownCases(), "taggedFields");
-        }
     }
 
     private static Order.Cash readCashVersions0To1(Input in) {

@@ -101,12 +101,12 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         at = out.putCompactLength(at, elements.size());
         for (int i = 0; i < elements.size(); i++) {
             DescribeQuotaResponse.Quota quota = elements.get(i);
-            requireQuotaRepresentable(out, quota);
+            requireQuotaRepresentable(quota);
             out.requireRoom(at, 21);
             at = out.setInt32(at, quota.client());
             at = out.setInt64(at, quota.limit());
             at = out.setInt64(at, quota.used());
-            at = quota.taggedFields().set(out, at);
+            at = emptyIfNull(quota.taggedFields()).set(out, at);
         }
         return at;
     }
@@ -114,11 +114,8 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     /**
      * Refuses what the version cannot carry, rather than dropping it.
      */
-    private static void requireQuotaRepresentable(Output out, DescribeQuotaResponse.Quota quota) {
+    private static void requireQuotaRepresentable(DescribeQuotaResponse.Quota quota) {
         requireNonNull(quota, "Quota");
-        if (out.looksForNulls()) {
-            requireNonNull(quota.taggedFields(), "taggedFields");
-        }
     }
 
     @Override
@@ -140,7 +137,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     }
 
     private static int nextCandidateForQuota(DescribeQuotaResponse.Quota value, int version) {
-        if (!value.taggedFields().existIn(version)) {
+        if (!emptyIfNull(value.taggedFields()).existIn(version)) {
             return version + 1;
         }
         return version;

@@ -68,7 +68,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
 
     private static int writeVersion0(Output out, int at, DescribeQuotaRequest message,
             int version) {
-        requireRepresentable(out, message, version);
+        requireRepresentable(message, version);
         at = writeEntryArrayVersion0(out, at, message.entries(), version);
         return at;
     }
@@ -93,34 +93,31 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
 
     private static int writeVersion1(Output out, int at, DescribeQuotaRequest message,
             int version) {
-        requireRepresentable(out, message, version);
+        requireRepresentable(message, version);
         at = writeEntryArrayVersion1(out, at, message.entries(), version);
 
         boolean hasDeadline = message.deadline() != 9223372036854775807L;
-        at = out.putUnsignedVarint(at, (hasDeadline ? 1 : 0) + message.unknown().size());
+        at = out.putUnsignedVarint(at, (hasDeadline ? 1 : 0)
+                + emptyIfNull(message.unknown()).size());
         if (hasDeadline) {
             int start = out.beginTaggedField(at, 0);
             at = start;
             at = out.putInt64(at, message.deadline());
             at = out.endTaggedField(start, at);
         }
-        return message.unknown().put(out, at, 1);
+        return emptyIfNull(message.unknown()).put(out, at, 1);
     }
 
     /**
      * Refuses what the version cannot carry, rather than dropping it.
      */
-    private static void requireRepresentable(Output out, DescribeQuotaRequest message,
-            int version) {
+    private static void requireRepresentable(DescribeQuotaRequest message, int version) {
         requireNonNull(message, "DescribeQuotaRequest");
-        if (out.looksForNulls()) {
-            requireNonNull(message.unknown(), "taggedFields");
-        }
         requireNonNull(message.entries(), "entries");
         if (version == 0 && message.deadline() != 9223372036854775807L) {
             throw UnsupportedVersionException.fieldNotInVersion("deadline", "1+");
         }
-        if (version == 0 && !message.unknown().isEmpty()) {
+        if (version == 0 && !emptyIfNull(message.unknown()).isEmpty()) {
             throw UnsupportedVersionException.taggedFieldsNotInVersion("taggedFields");
         }
     }
@@ -170,7 +167,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
             DescribeQuotaRequest.Entry entry = elements.get(i);
             requireEntryRepresentable(out, entry, version);
             at = out.putCompactString(at, entry.groupId());
-            at = entry.rest().put(out, at);
+            at = emptyIfNull(entry.rest()).put(out, at);
         }
         return at;
     }
@@ -183,9 +180,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         requireNonNull(entry, "Entry");
         if (out.looksForNulls()) {
             requireNonNull(entry.groupId(), "groupId");
-            requireNonNull(entry.rest(), "taggedFields");
         }
-        if (version == 0 && !entry.rest().isEmpty()) {
+        if (version == 0 && !emptyIfNull(entry.rest()).isEmpty()) {
             throw UnsupportedVersionException.taggedFieldsNotInVersion("taggedFields");
         }
     }
@@ -200,10 +196,10 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         if (version == 0 && value.deadline() != 9223372036854775807L) {
             return 1;
         }
-        if (version == 0 && !value.unknown().isEmpty()) {
+        if (version == 0 && !emptyIfNull(value.unknown()).isEmpty()) {
             return version + 1;
         }
-        if (!value.unknown().existIn(version)) {
+        if (!emptyIfNull(value.unknown()).existIn(version)) {
             return version + 1;
         }
         var list2 = indexed(value.entries());
@@ -218,10 +214,10 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     }
 
     private static int nextCandidateForEntry(DescribeQuotaRequest.Entry value, int version) {
-        if (version == 0 && !value.rest().isEmpty()) {
+        if (version == 0 && !emptyIfNull(value.rest()).isEmpty()) {
             return version + 1;
         }
-        if (!value.rest().existIn(version)) {
+        if (!emptyIfNull(value.rest()).existIn(version)) {
             return version + 1;
         }
         return version;

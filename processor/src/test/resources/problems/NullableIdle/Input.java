@@ -21,7 +21,6 @@ class Input {
             @KafkaField(versions = "1+") @Nullable List<Entry> entries,
             //                                                 ^ note [NullableIdle] entries is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "1+"` only if the field is unreleased.
             @Nullable TaggedFields others,
-            //                     ^ note [NullableIdle] others is never null in any version, but its type is nullable. Remove `@Nullable`.
             @SuppressWarnings("wirecord") @Nullable String meant,
             @KafkaField(nullable = "0+") @Nullable String said,
             String never) {}

@@ -1,5 +1,6 @@
 package dev.wirecord.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Every component that no version allows to be null, null in turn, in every message and version: it is refused by its
  * name, and nothing of the message is written. A codec asks for most of these nulls only when the message has failed.
+ * A null {@code TaggedFields} is written as empty.
  */
 @Tag("slow")
 class NullFieldsTest {
@@ -66,8 +69,10 @@ class NullFieldsTest {
             int refused = 0;
             RecordComponent[] components = struct.getClass().getRecordComponents();
             for (int i = schema.fields().size(); i < components.length; i++) {
-                assertRefused(toMessage.apply(with(struct, i, null)), path + "taggedFields");
-                refused++;
+                assertArrayEquals(
+                        encode(toMessage.apply(with(struct, i, TaggedFields.EMPTY))),
+                        encode(toMessage.apply(with(struct, i, null))),
+                        path);
             }
             for (int i = 0; i < schema.fields().size(); i++) {
                 int index = i;
@@ -95,6 +100,10 @@ class NullFieldsTest {
             return refused;
         }
 
+        private byte[] encode(Object message) {
+            return codec.at(version).encode(codec.recordType().cast(message));
+        }
+
         private void assertRefused(Object message, String path) {
             ByteWriter out = new ByteWriter();
             out.writeInt8((byte) 1);
@@ -103,10 +112,9 @@ class NullFieldsTest {
                     InvalidValueException.class,
                     () -> codec.write(out, codec.recordType().cast(message), version));
 
-            String advice = path.endsWith("taggedFields") ? "use TaggedFields.EMPTY" : "set a value, ";
             assertTrue(
                     refusal.getMessage()
-                            .startsWith(codec.name() + " v" + version + ": " + path + " is null; " + advice),
+                            .startsWith(codec.name() + " v" + version + ": " + path + " is null; set a value, "),
                     refusal.getMessage());
             assertEquals(Optional.of(path), refusal.fieldPath());
             assertEquals(1, out.position());

@@ -13,6 +13,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +156,11 @@ public abstract class MessageCodec<T> {
         if (value == null) {
             throw InvalidValueException.nullValue(field);
         }
+    }
+
+    /** Returns the fields, or none for null, which is what mappers pass for a component that their source lacks. */
+    protected static TaggedFields emptyIfNull(TaggedFields fields) {
+        return fields == null ? TaggedFields.EMPTY : fields;
     }
 
     /** Returns the elements as a list with fast access by index; an empty one for null. */

@@ -32,7 +32,7 @@ final class NullabilityCheck implements MessageCheck {
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
         Set<String> nullable = struct.element() == null ? Set.of() : Nullness.nullableMembers(struct.element());
         for (FieldDeclaration component : struct.components()) {
-            if (nullable.contains(component.component())) {
+            if (nullable.contains(component.component()) && component.type().carrier() != Carrier.TAGGED_FIELDS) {
                 noteIdle(component, diagnostics);
             }
         }
@@ -102,8 +102,7 @@ final class NullabilityCheck implements MessageCheck {
     }
 
     private static void noteIdle(FieldDeclaration component, Diagnostics diagnostics) {
-        boolean takesNullable = component.type().carrier() != Carrier.TAGGED_FIELDS
-                && !component.type().isOptional();
+        boolean takesNullable = !component.type().isOptional();
         boolean isNeverNull = component.type().isOptional()
                 || Ranges.read(component.nullable()).filter(Versions::isNone).isPresent();
         if (component.type().carrier() != Carrier.NONE

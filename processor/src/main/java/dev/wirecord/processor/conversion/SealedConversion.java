@@ -46,7 +46,7 @@ public record SealedConversion(
                         TAGGED_FIELDS)
                 .endControlFlow();
         if (fallback != null) {
-            CodeBlock kept = CodeBlock.of("unknown.$N()", fallback.component());
+            CodeBlock kept = CodeBlock.of("emptyIfNull(unknown.$N())", fallback.component());
             body.beginControlFlow("if (value instanceof $T unknown)", fallback.type())
                     .add(requireOne(CodeBlock.of("$L.size()", kept)))
                     .addStatement(

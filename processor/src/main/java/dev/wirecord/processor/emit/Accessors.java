@@ -50,6 +50,11 @@ final class Accessors {
         return CodeBlock.of("$N.$N()", record, field.component());
     }
 
+    /** Returns the unknown tagged fields of a record that keeps them; the expression is never null. */
+    static CodeBlock taggedFields(String record, String component) {
+        return CodeBlock.of("emptyIfNull($N.$N())", record, component);
+    }
+
     /** Returns the value that a write method encodes: the component, or the variable that {@link #convert} declared. */
     static CodeBlock wireValue(String record, FieldModel field) {
         return field.isConverted() ? CodeBlock.of("$N", wireVariable(record, field)) : javaValue(record, field);

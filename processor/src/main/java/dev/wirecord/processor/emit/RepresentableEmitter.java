@@ -76,8 +76,7 @@ final class RepresentableEmitter {
             refuseAbsent(field, value, body);
         });
         if (struct.keepsTaggedFields()) {
-            String component = struct.taggedFields();
-            CodeBlock value = CodeBlock.of("$N.$N()", parameter, component);
+            CodeBlock value = Accessors.taggedFields(parameter, struct.taggedFields());
             refuse(
                     body,
                     version -> isFlexible.test(version) ? CodeBlock.of("") : CodeBlock.of("!$L.isEmpty()", value),
@@ -102,7 +101,7 @@ final class RepresentableEmitter {
 
     /** Whether the struct has nulls that are only looked for when the message has failed, and so wants the output. */
     private static boolean looksForNulls(StructModel struct) {
-        return struct.keepsTaggedFields() || struct.fields().stream().anyMatch(RepresentableEmitter::isUsed);
+        return struct.fields().stream().anyMatch(RepresentableEmitter::isUsed);
     }
 
     /** Whether a null in the field, which never allows it, cannot be written: there is no encoding that takes it. */
@@ -116,9 +115,6 @@ final class RepresentableEmitter {
         List<FieldModel> used =
                 struct.fields().stream().filter(RepresentableEmitter::isUsed).toList();
         body.forEach(used, field -> refuseNull(field, Accessors.javaValue(parameter, field), body));
-        if (struct.keepsTaggedFields()) {
-            body.statement("requireNonNull($N.$N(), $S)", parameter, struct.taggedFields(), TAG_SECTION);
-        }
     }
 
     /**

@@ -60,7 +60,7 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock unknown() {
-        return CodeBlock.of("$N.$N()", variable, struct.taggedFields());
+        return Accessors.taggedFields(variable, struct.taggedFields());
     }
 
     /** Puts the number of fields, given a number for each known field and for the unknown ones. */

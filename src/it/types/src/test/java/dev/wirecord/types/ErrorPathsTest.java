@@ -255,8 +255,6 @@ class ErrorPathsTest {
         Choice choice = new First(0, id(""));
         String hex = encode(new Poll(choice, TaggedFields.EMPTY), 1);
 
-        assertEquals(
-                Optional.of("taggedFields"), invalid(new Poll(choice, null), 1).fieldPath());
         assertEquals(Optional.of("taggedFields"), malformedPath(Poll.class, hex.substring(0, hex.length() - 2)));
     }
 }

@@ -135,7 +135,6 @@ class NullAdviceTest {
         assertAdvice("rack", "use an empty optional", valid().rack(null));
         assertAdvice("lag", "use an empty optional", valid().lag(null));
         assertAdvice("epoch", "use an empty optional", valid().epoch(null));
-        assertAdvice("taggedFields", "use TaggedFields.EMPTY", valid().others(null));
         String advice = "elements must not be null, so remove or replace it";
         assertAdvice("names[1]", advice, valid().names(Arrays.asList("", null)));
         assertAdvice("parts[0]", advice, valid().parts(Collections.singletonList(null)));

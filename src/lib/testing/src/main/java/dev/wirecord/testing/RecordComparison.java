@@ -3,6 +3,7 @@ package dev.wirecord.testing;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,6 +60,8 @@ final class RecordComparison {
                 && actual instanceof Map<?, ?> right
                 && haveSameElements(left.keySet(), right.keySet())) {
             compareMapValues(path, struct, left, right);
+        } else if (expected == null && TaggedFields.EMPTY.equals(actual)) {
+            return;
         } else if (expected == null || actual == null || expected.getClass() != actual.getClass()) {
             compareWithEquals(path, struct, expected, actual);
         } else if (expected.getClass().isArray()) {
