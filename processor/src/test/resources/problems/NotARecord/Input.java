@@ -1,5 +1,6 @@
 package org.example;
 
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.MessageType;
@@ -13,6 +14,16 @@ class Input {
     @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4")
  // ^ [NotARecord] Mode is an enum, and a message must be a record. Declare it `record Mode(...)`.
     enum Mode {}
+
+    @KafkaEvent
+ // ^ [NotARecord] Open is an interface, and a message must be a record. Declare it `record Open(...)`. For several event types in one topic, use @KafkaEvent on a sealed interface of records.
+    interface Open {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+ // ^ [NotARecord] Closed is an interface, and a message must be a record. Declare it `record Closed(...)`. For several event types in one topic, use @KafkaEvent on a sealed interface of records.
+    sealed interface Closed {
+        record Only() implements Closed {}
+    }
 
     @KafkaStruct(versions = "1+")
  // ^ [NotARecord] Entry is an interface, and a struct must be a record. Declare it `record Entry(...)`.

@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
  * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
  * }</pre>
  *
+ * <p>For several event types in one topic, annotate a sealed interface of records, each with a {@link KafkaCode}. Its schema
+ * and bytes are those of a record with one required component, {@code value}, of that interface.
+ *
  * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
  */
 @Documented
@@ -36,7 +39,7 @@ public @interface KafkaEvent {
     /** Returns whether the highest version is a {@linkplain KafkaMessage#latestVersionUnstable() draft}. */
     boolean latestVersionUnstable() default false;
 
-    /** Returns the event's name in Kafka's schemas; by default the record's simple name. */
+    /** Returns the event's name in Kafka's schemas; by default the type's simple name. */
     String name() default "";
 
     /** Returns the {@linkplain KafkaMessage#adapters() adapters} for all components, at every depth. */

@@ -144,7 +144,7 @@ public final class CodecProcessor extends AbstractProcessor {
         TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
         writer().write(message.codecName(), codec, type);
         message.structs().stream()
-                .filter(struct -> !struct.synthetic())
+                .filter(struct -> !struct.synthetic() && !struct.isSealedEvent())
                 .forEach(MessageAnnotations.affectsStructs(type) ? provisional::add : companions::add);
         return true;
     }

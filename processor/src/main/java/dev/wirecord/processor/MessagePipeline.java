@@ -33,7 +33,7 @@ final class MessagePipeline {
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
     Optional<MessageModel> run(TypeElement type) {
-        if (!isRecord(type, MessageAnnotations.of(type), "message")) {
+        if (!MessageAnnotations.isSealedEvent(type) && !isRecord(type, MessageAnnotations.of(type), "message")) {
             return Optional.empty();
         }
         DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
@@ -69,7 +69,15 @@ final class MessagePipeline {
             return true;
         }
         SourceAnchor anchor = DeclarationReader.anchor(type, annotation);
-        diagnostics.report(anchor, Problem.NOT_A_RECORD, type.getSimpleName(), kind(type), role);
+        diagnostics.report(
+                anchor,
+                Problem.NOT_A_RECORD,
+                type.getSimpleName(),
+                kind(type),
+                role,
+                role.equals("message") && type.getKind() == ElementKind.INTERFACE
+                        ? ". For several event types in one topic, use @KafkaEvent on a sealed interface of records"
+                        : "");
         return false;
     }
 

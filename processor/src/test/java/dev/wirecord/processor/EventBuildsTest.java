@@ -68,6 +68,29 @@ class EventBuildsTest {
     }
 
     @Test
+    void aSealedEventHasAdaptersAndCasesInOtherFiles() {
+        Workspace workspace = new Workspace(classes);
+        assertEquals(
+                "",
+                workspace.compile(
+                        YEARS,
+                        source(
+                                "app.Sale",
+                                "@KafkaEvent(adapters = Years.class) sealed interface Sale permits Sold, Rest {}"),
+                        source("app.Sold", "@KafkaCode(0) record Sold(java.time.Year year) implements Sale {}"),
+                        source(
+                                "app.Rest",
+                                "@KafkaUnknown record Rest(dev.wirecord.type.TaggedFields all) implements Sale {}")));
+        assertEquals("", workspace.compile(message("app.Stock", "int id")));
+
+        MessageCodec<?> codec = CodecRegistry.load(workspace.classLoader()).codec("Sale");
+        assertEquals(
+                "Sold[year=7]",
+                codec.decodeWithVersion(HexFormat.of().parseHex("0001" + "010005" + "01" + "010700" + "00" + "00"))
+                        .toString());
+    }
+
+    @Test
     void anAdapterMustBePublicOnlyIfABuilderInAnotherPackageCallsIt() {
         assertThat(Compilations.compile(YEARS, WINE, event("Sold", "lib.Wine wine")))
                 .succeededWithoutWarnings();

@@ -46,7 +46,17 @@ final class LookupErrors {
                 + " and compiled with wirecord-processor"
                 + (found == null
                         ? ", and that its codec or provider was added to this registry"
-                        : whatMayBeMissing(found)));
+                        : whatMayBeMissing(found))
+                + sealedEventAdvice(recordType));
+    }
+
+    private static String sealedEventAdvice(Class<?> recordType) {
+        for (Class<?> implemented : recordType.getInterfaces()) {
+            if (implemented.isSealed()) {
+                return ". If it is a case of a sealed event, use " + implemented.getName() + " instead";
+            }
+        }
+        return "";
     }
 
     static RuntimeException otherClassLoader(Class<?> recordType) {

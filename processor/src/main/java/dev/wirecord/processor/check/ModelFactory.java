@@ -118,7 +118,8 @@ public final class ModelFactory {
                 field.type().conversion(),
                 KafkaTypes.carrier(field),
                 element,
-                struct);
+                struct,
+                owner.isSealedEvent());
     }
 
     private FieldSchema schema(FieldDeclaration field, FieldType type, StructDeclaration owner) {

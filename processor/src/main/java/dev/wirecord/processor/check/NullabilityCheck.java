@@ -30,7 +30,10 @@ final class NullabilityCheck implements MessageCheck {
 
     /** Reports {@code @Nullable} components that the codec would reject when they are null. */
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
-        Set<String> nullable = struct.element() == null ? Set.of() : Nullness.nullableMembers(struct.element());
+        // Eclipse's compiler fails if it is asked for the components of an interface.
+        Set<String> nullable = struct.element() == null || struct.isSealedEvent()
+                ? Set.of()
+                : Nullness.nullableMembers(struct.element());
         for (FieldDeclaration component : struct.components()) {
             if (nullable.contains(component.component()) && component.type().carrier() != Carrier.TAGGED_FIELDS) {
                 noteIdle(component, diagnostics);

@@ -3,6 +3,7 @@ package dev.wirecord.processor.declaration;
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -33,6 +34,7 @@ public final class DeclarationReader {
     private final Located<String> flexible;
     private final SyntheticStructs synthetic;
     private final Adapters adapters;
+    private final TypeReader types;
     private final ComponentReader components;
     private final Map<TypeElement, StructDeclaration> structs = new LinkedHashMap<>();
     private final StructNames names;
@@ -47,13 +49,14 @@ public final class DeclarationReader {
         this.flexible = message.text("flexible", context.isEvent() ? "0+" : "none");
         this.synthetic = new SyntheticStructs(ClassName.get(root), flexible.value());
         this.adapters = new Adapters(context, synthetic, message);
+        this.types = new TypeReader(context, synthetic, this::readRecord, adapters);
         // A struct without a message can occur only in its own versions.
         Located<String> around = message.isPresent()
                 ? versions
                 : context.annotation(root, KafkaStruct.class).text("versions", "0+");
         this.components = new ComponentReader(
                 context,
-                new TypeReader(context, synthetic, this::readRecord, adapters),
+                types,
                 Ranges.read(around).orElse(Versions.ALL),
                 Ranges.read(flexible).orElse(Versions.NONE));
     }
@@ -73,7 +76,7 @@ public final class DeclarationReader {
         return Set.copyOf(structs.keySet());
     }
 
-    /** Reads a record with {@code @KafkaMessage} or {@code @KafkaEvent}. */
+    /** Reads a type with {@code @KafkaMessage} or {@code @KafkaEvent}. */
     public MessageDeclaration readMessage() {
         if (context.isEvent() && context.annotation(root, KafkaMessage.class).isPresent()) {
             context.report(message.anchor(), TypeProblem.EVENT_AND_MESSAGE, root.getSimpleName());
@@ -134,12 +137,11 @@ public final class DeclarationReader {
     }
 
     private JavaType readRecord(TypeElement element, SourceAnchor use) {
-        if (message.isPresent() && !context.isEvent() && MessageAnnotations.isEvent(element)) {
-            context.report(use, TypeProblem.EVENT_IN_MESSAGE, element.getSimpleName(), root.getSimpleName());
-        } else if (message.isPresent()) {
-            adapters.reportIgnored(context.message(element), element, root, use);
-        }
-        if (!structs.containsKey(element)) {
+        NestedMessages.check(context, adapters, element, use);
+        if (MessageAnnotations.isSealedEvent(element)) {
+            // The field's type is the interface again, and cycles are detected there.
+            structs.put(element, declare(element));
+        } else if (!structs.containsKey(element)) {
             context.inside(element, use, () -> declare(element)).ifPresent(struct -> structs.put(element, struct));
         }
         return JavaType.struct(ClassName.get(element), structs.get(element));
@@ -156,11 +158,29 @@ public final class DeclarationReader {
                 (message.isPresent() ? message : struct).text("name", names.of(element)),
                 struct.text("versions", "0+"),
                 struct.flag("common").value(),
-                element.getRecordComponents().stream()
-                        .map(component -> components.read(component, docs))
-                        .toList(),
+                MessageAnnotations.isSealedEvent(element)
+                        ? List.of(eventValue(element))
+                        : element.getRecordComponents().stream()
+                                .map(component -> components.read(component, docs))
+                                .toList(),
                 new RetiredReader(context, components).read(element),
                 docs.description(),
                 false);
+    }
+
+    /** Declares the only field of a sealed event: a required component of the interface's type. */
+    private FieldDeclaration eventValue(TypeElement event) {
+        TypeUse use = new TypeUse(event, "Value", AnnotationReader.none(event));
+        JavaType type = types.read(event.asType(), use);
+        if (type.conversion() instanceof SealedConversion sealed && sealed.fallback() == null) {
+            boolean isTaken = sealed.cases().stream()
+                    .anyMatch(each -> each.type().simpleName().equals("Other"));
+            context.report(
+                    use.anchor(),
+                    TypeProblem.EVENT_WITHOUT_FALLBACK,
+                    event.getSimpleName(),
+                    isTaken ? "Unknown" + event.getSimpleName() : "Other");
+        }
+        return synthetic.field("value", type, use, "");
     }
 }

@@ -8,6 +8,7 @@ import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Set;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
 
 /** Finds the annotation that declares a message: {@code @KafkaMessage}, or its shorthand {@code @KafkaEvent}. */
 public final class MessageAnnotations {
@@ -32,6 +33,11 @@ public final class MessageAnnotations {
     /** Returns whether the type has {@code @KafkaEvent}. */
     public static boolean isEvent(Element type) {
         return AnnotationReader.of(type, KafkaEvent.class).isPresent();
+    }
+
+    /** Returns whether the type is a sealed interface with {@code @KafkaEvent}. */
+    public static boolean isSealedEvent(TypeElement type) {
+        return SealedReader.isSealedInterface(type) && isEvent(type);
     }
 
     /** Returns the annotation of a message; {@code KafkaMessage} for any other type. */

@@ -49,6 +49,11 @@ final class ReadContext {
         return annotation(record, MessageAnnotations.of(record));
     }
 
+    /** Returns the outermost type. */
+    TypeElement root() {
+        return root;
+    }
+
     Elements elements() {
         return elements;
     }

@@ -122,7 +122,8 @@ final class SealedReader {
             return reject(
                     use,
                     other.get().getSimpleName() + " is not a record",
-                    "Permit only records with @KafkaCode, or write `adapter = ...` on the field");
+                    "Permit only records with @KafkaCode"
+                            + (MessageAnnotations.isEvent(type) ? "" : ", or write `adapter = ...` on the field"));
         }
         if (!type.getTypeParameters().isEmpty()) {
             return reject(use, "it is generic", "Remove its type parameters");

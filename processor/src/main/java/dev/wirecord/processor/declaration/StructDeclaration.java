@@ -40,6 +40,11 @@ public record StructDeclaration(
         return className.hashCode();
     }
 
+    /** Returns whether this is the body of a sealed event, whose only field holds the event itself. */
+    public boolean isSealedEvent() {
+        return element != null && SealedReader.isSealedInterface(element);
+    }
+
     /** Returns the fields of the schema: all components but the one for unknown tagged fields, then the retired fields. */
     public List<FieldDeclaration> fields() {
         return Stream.concat(components.stream(), retired.stream())

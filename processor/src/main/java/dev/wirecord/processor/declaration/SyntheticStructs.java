@@ -41,7 +41,9 @@ final class SyntheticStructs {
     boolean reserve(Collection<StructDeclaration> records) {
         for (StructDeclaration record : records) {
             reserved.addAll(ReservedNames.generatedFor(record.name().value()));
-            reserved.add(record.className().simpleName());
+            if (!record.isSealedEvent()) {
+                reserved.add(record.className().simpleName());
+            }
             unqualifiedClasses(record)
                     .filter(name -> name.endsWith(CLASS_SUFFIX))
                     .forEach(reserved::add);

@@ -225,6 +225,7 @@ final class TypeReader {
             return new EnumReader(context, element).read(use);
         }
         if (SealedReader.isSealedInterface(element)) {
+            NestedMessages.check(context, adapters, element, use.anchor());
             return synthetic.shared(
                     TypeName.get(type),
                     () -> context.inside(

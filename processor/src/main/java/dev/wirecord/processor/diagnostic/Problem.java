@@ -13,7 +13,7 @@ import javax.tools.Diagnostic.Kind;
  * advice names its condition.
  */
 public enum Problem implements ProblemType {
-    NOT_A_RECORD("%s is %s, and a %s must be a record. Declare it `record %1$s(...)`."),
+    NOT_A_RECORD("%s is %s, and a %s must be a record. Declare it `record %1$s(...)`%4$s."),
     RECORD_OUT_OF_REACH("%s is %s, and generated code cannot use it. %s."),
     TOO_MANY_FIELDS("A record can have at most %s fields, where a long or double counts as two, and %s has %s. "
             + "Move unreleased fields into another record; moving released fields can change the wire format."),

@@ -28,6 +28,9 @@ public enum TypeProblem implements ProblemType {
     NULLABLE_DEFAULT(
             "%s is nullable, so its default is null. Remove `defaultValue` or, if the field was released with it, remove `nullable`."),
     EVENT_DEFAULT("%s is nullable in an event, so its default is null. Remove `defaultValue`%s."),
+    EVENT_WITHOUT_FALLBACK(
+            Kind.NOTE,
+            "%s has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record %s(TaggedFields fields) implements %1$s {}` to it."),
     EVENT_AND_MESSAGE(
             "%s has both @KafkaEvent and @KafkaMessage, which give it different bytes. Keep the one that it was released with."),
     EVENT_IN_MESSAGE(

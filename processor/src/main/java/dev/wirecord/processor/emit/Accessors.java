@@ -47,7 +47,7 @@ final class Accessors {
 
     /** Returns the component's value. */
     static CodeBlock javaValue(String record, FieldModel field) {
-        return CodeBlock.of("$N.$N()", record, field.component());
+        return field.isSelf() ? CodeBlock.of("$N", record) : CodeBlock.of("$N.$N()", record, field.component());
     }
 
     /** Returns the unknown tagged fields of a record that keeps them; the expression is never null. */

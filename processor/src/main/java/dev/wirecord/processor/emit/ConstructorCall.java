@@ -52,7 +52,8 @@ final class ConstructorCall {
     }
 
     private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments) {
-        return CodeBlock.of("new $T($L)", struct.className(), arguments.collect(CodeBlock.joining(",$W")));
+        CodeBlock list = arguments.collect(CodeBlock.joining(",$W"));
+        return struct.isSealedEvent() ? list : CodeBlock.of("new $T($L)", struct.className(), list);
     }
 
     private static TypeName type(StructModel struct, String component) {

@@ -64,6 +64,11 @@ public record StructModel(
         return components.size() > MAX_UNSPLIT_COMPONENTS;
     }
 
+    /** Returns whether the Java type is a sealed interface, which has no constructor, accessor or builder. */
+    public boolean isSealedEvent() {
+        return !fields.isEmpty() && fields.get(0).isSelf();
+    }
+
     /** Whether the record keeps the tagged fields that it does not know. */
     public boolean keepsTaggedFields() {
         return taggedFields != null;

@@ -34,6 +34,33 @@ class LockedEventsTest extends LockFixture {
                 """.formatted(annotation, components, members));
     }
 
+    private static JavaFileObject sealed(String cases) {
+        return source("shop.Order", """
+                @KafkaEvent public sealed interface Order {
+                    %s
+                    @KafkaUnknown record Other(dev.wirecord.type.TaggedFields fields) implements Order {}
+                }
+                """.formatted(cases));
+    }
+
+    @Test
+    void acceptsANewEventTypeAndLocksTheOthers() throws IOException {
+        String placed = "@KafkaCode(0) record Placed(int count) implements Order {}";
+        String paid = "@KafkaCode(1) record Paid(int cents) implements Order {}";
+        assertCompiles(clean(), sealed(placed));
+        assertCompiles(clean(), sealed(placed + paid));
+        assertCompiles(clean("-Awirecord.lock.mode=check"), sealed(placed + paid));
+
+        assertRejected("[Lock", clean(), sealed(placed));
+        assertRejected("[Lock", clean(), sealed(placed.replace("(0)", "(1)") + paid.replace("(1)", "(0)")));
+        assertRejected("[Lock", clean(), sealed(placed + paid.replace("int", "long")));
+        assertRejected("[Lock", clean(), order(EVENT, "int count"));
+        assertNotes(
+                List.of("[LockTagDropped] a is a new tag, but Paid was locked"),
+                clean(),
+                sealed(placed + paid.replace("cents", "cents, @KafkaField(tag = 0) String a")));
+    }
+
     @Test
     void locksOrdinaryFields() throws IOException {
         JavaFileObject order = order(EVENT, "Long id, int count, Duration delay, URI link");

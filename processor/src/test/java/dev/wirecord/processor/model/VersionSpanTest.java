@@ -29,7 +29,8 @@ class VersionSpanTest {
                 new Plain(struct.className()),
                 Carrier.LIST,
                 Carrier.STRUCT,
-                struct);
+                struct,
+                false);
     }
 
     private static StructModel struct(String name, FieldModel... fields) {
