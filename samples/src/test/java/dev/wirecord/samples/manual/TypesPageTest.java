@@ -127,6 +127,20 @@ class TypesPageTest {
     // end::manual[]
 
     // tag::manual[]
+    @KafkaEvent
+    sealed interface OrderEvent {
+        @KafkaCode(0)
+        record Placed(String customer) implements OrderEvent {}
+
+        @KafkaCode(1)
+        record Paid(int cents) implements OrderEvent {}
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements OrderEvent {}
+    }
+    // end::manual[]
+
+    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Update(OpenEnum<Status> status) {}
     // end::manual[]
@@ -176,6 +190,7 @@ class TypesPageTest {
     private final Page page = Page.read("types.md");
     private final CodecRegistry registry = CodecRegistry.of(
             TypesPageTest_ShippedCodec.INSTANCE,
+            TypesPageTest_OrderEventCodec.INSTANCE,
             TypesPageTest_UpdateCodec.INSTANCE,
             TypesPageTest_CategoryCodec.INSTANCE,
             TypesPageTest_ResultCodec.INSTANCE,
@@ -260,6 +275,10 @@ class TypesPageTest {
     private void examples(PrintWriter out) {
         // tag::manual[]
         out.println(encode(new Shipped(7L, null, 2, Instant.ofEpochSecond(1, 5))));
+        // end::manual[]
+
+        // tag::manual[]
+        out.println(decode(OrderEvent.class, "01 01 06 01 00 00 00 02 00 00"));
         // end::manual[]
 
         // tag::manual[]

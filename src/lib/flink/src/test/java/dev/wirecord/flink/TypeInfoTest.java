@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.record.Records;
@@ -88,6 +91,27 @@ class TypeInfoTest {
         assertEquals("cd01" + "0000c901" + "61".repeat(200) + "00", write(PARCELS, Parcel.of("a".repeat(200), 0, 0)));
         assertNull(read(PARCELS, "00"));
         assertNull(PARCELS.copy(null));
+    }
+
+    @KafkaEvent
+    sealed interface Change {
+        @KafkaCode(0)
+        record Renamed(String name) implements Change {}
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements Change {}
+    }
+
+    @Test
+    void aSealedEventIsOneType() throws IOException {
+        TypeSerializer<Change> changes = serializer(WirecordTypeInfo.of(Change.class));
+        Change renamed = new Change.Renamed("a");
+
+        assertEquals(renamed, read(changes, write(changes, renamed)));
+        assertEquals(renamed, changes.copy(renamed));
+        assertTrue(changes.snapshotConfiguration()
+                .resolveSchemaCompatibility(changes.snapshotConfiguration())
+                .isCompatibleAsIs());
     }
 
     @Test

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.type.TaggedFields;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +41,24 @@ class EventJsonTest {
                         URI.create("urn:a"),
                         Map.of("a", List.of(1)),
                         List.of(new Step(true, IntNode.valueOf(2)), new Step(null, null))));
+    }
+
+    @KafkaEvent
+    sealed interface Change {
+        @KafkaCode(0)
+        record Renamed(String name) implements Change {}
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements Change {}
+    }
+
+    @Test
+    void aSealedEventIsInItsFieldValue() {
+        WirecordJson<Change> json = WirecordJson.of(Change.class);
+        String text = "{\"value\":{\"renamed\":{\"name\":\"a\"}}}";
+
+        assertEquals(text, json.toJson(new Change.Renamed("a"), 1));
+        assertEquals(new Change.Renamed("a"), json.fromJson(text, 1));
     }
 
     @Test

@@ -7,21 +7,28 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Checks single values in one version of a codec. */
 final class VersionCheck<T> {
 
     private final VersionedCodec<T> codec;
     private final MessageSchema schema;
+    // The struct that describes the Java value; for a sealed event, that of its only field.
+    private final @Nullable StructSchema javaStruct;
     private final int version;
     private final FailureReport report;
 
     VersionCheck(VersionedCodec<T> codec, FailureReport report) {
         this.codec = codec;
         this.schema = codec.codec().schema();
+        boolean isSealedEvent =
+                codec.codec().recordType().isSealed() && schema.body().fields().size() == 1;
+        this.javaStruct = isSealedEvent ? schema.body().fields().get(0).struct() : schema.body();
         this.version = codec.version();
         this.report = report;
     }
@@ -36,7 +43,7 @@ final class VersionCheck<T> {
     }
 
     private void compareWithCopy(T value, FieldValues wire, T copy, String origin) {
-        RecordComparison records = new RecordComparison(schema.body(), version, value, copy);
+        RecordComparison records = new RecordComparison(javaStruct, version, value, copy);
         String problem = origin + " changed in a round trip";
         // A record that is closed to reflection differs only as a whole; its encoding may still show the field.
         requireNone(
@@ -68,7 +75,7 @@ final class VersionCheck<T> {
             return;
         }
         List<Difference> inRecord =
-                new RecordComparison(schema.body(), version, original.value(), changed.value()).differences();
+                new RecordComparison(javaStruct, version, original.value(), changed.value()).differences();
         List<Difference> onWire =
                 WireComparison.compare(schema.body(), version, original.wire(), version, changed.wire());
         if (inRecord.stream().anyMatch(variant::covers) && onWire.stream().noneMatch(variant::covers)) {

@@ -7,10 +7,12 @@ import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.type.ExactInstant;
 import dev.wirecord.type.LongText;
 import dev.wirecord.type.OpenEnum;
+import dev.wirecord.type.TaggedFields;
 import java.net.URI;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -78,6 +80,41 @@ class EventTypesTest {
         public String note() {
             return note == null ? "" : note;
         }
+    }
+
+    @KafkaEvent(versions = "1-2")
+    sealed interface Change {
+        @KafkaCode(0)
+        record Renamed(
+                String value,
+
+                @KafkaField(versions = "2+", ignorable = true)
+                int rank,
+
+                TaggedFields unknown) implements Change {}
+
+        @KafkaCode(1)
+        record Counted(int value) implements Change {
+            @Override
+            public int value() {
+                return value == 41_000_041 ? 0 : value;
+            }
+        }
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements Change {}
+    }
+
+    @Test
+    void aSealedEventIsCheckedCaseByCase() {
+        RoundTrip.of(Change.class).examples(new Change.Renamed("a", 1, null)).check();
+
+        AssertionError error = assertThrows(
+                AssertionError.class,
+                () -> RoundTrip.of(Change.class)
+                        .examples(new Change.Counted(41_000_041))
+                        .check());
+        assertTrue(error.toString().contains("v1"), error.toString());
     }
 
     @Test
