@@ -79,7 +79,11 @@
     <flink-kafka-clients.version>4.2.0</flink-kafka-clients.version>
     <!-- Of the versions that have what tests need, this is the smallest. -->
     <gradle.version>5.6</gradle.version>
+    <gson.version>2.13.2</gson.version>
     <jackson.version>2.23.1</jackson.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
+    <!-- The version that Spring Boot has. -->
+    <jackson3.version>3.1.8</jackson3.version>
     <javapoet.version>0.23.0</javapoet.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jmh.version>1.37</jmh.version>

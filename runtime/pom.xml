@@ -21,6 +21,13 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Marker annotations for Jackson 2 and 3. Never give one an argument: javac would warn in programs without the jar. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>${jackson-annotations.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Programs add the ones whose compression they use; without them everything else runs. -->
     <dependency>
       <groupId>org.xerial.snappy</groupId>

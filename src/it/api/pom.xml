@@ -127,6 +127,13 @@
       <artifactId>wirecord-processor</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The superclass of an exported type. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -140,6 +140,8 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
+                    <!-- With relocated annotations, this module would fail in a Jackson 3 on the same class path. -->
+                    <exclude>META-INF/services/tools.jackson.*</exclude>
                     <exclude>META-INF/versions/**</exclude>
                   </excludes>
                 </filter>

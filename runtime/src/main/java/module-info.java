@@ -32,6 +32,7 @@ module dev.wirecord.runtime {
             wirecord.processor;
     exports dev.wirecord.type;
 
+    requires static com.fasterxml.jackson.annotation;
     requires static com.github.luben.zstd_jni;
     requires static org.jspecify;
     requires static org.lz4.java;

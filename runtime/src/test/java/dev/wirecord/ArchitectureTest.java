@@ -18,8 +18,9 @@ class ArchitectureTest {
     private static final List<JavaSource> SOURCES = JavaSource.under(Path.of("src/main/java/dev/wirecord"));
     private static final String COMPRESSION = "dev.wirecord.compression";
     private static final Pattern LIBRARIES = Pattern.compile("(org\\.xerial|net\\.jpountz|com\\.github\\.luben)\\..*");
-    // JSpecify's annotations are for the build; programs run without them.
-    private static final Pattern ALLOWED = Pattern.compile("(java|dev\\.wirecord|org\\.jspecify\\.annotations)\\..*");
+    // Programs compile and run without the annotations of JSpecify and Jackson.
+    private static final Pattern ALLOWED = Pattern.compile("(java|dev\\.wirecord|org\\.jspecify\\.annotations)\\..*"
+            + "|com\\.fasterxml\\.jackson\\.annotation\\.Json(Creator|Value)");
 
     @Test
     void everyPackageSaysWhatItIsFor() {

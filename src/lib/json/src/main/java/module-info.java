@@ -10,4 +10,9 @@ module dev.wirecord.json {
     requires transitive dev.wirecord.runtime;
     requires com.fasterxml.jackson.databind;
     requires static org.jspecify;
+    requires static tools.jackson.databind;
+
+    // A module that provides a service of Jackson 3 could not be resolved without Jackson 3.
+    provides com.fasterxml.jackson.databind.Module with
+            dev.wirecord.json.WirecordJackson2Module;
 }

@@ -1,11 +1,13 @@
 package dev.wirecord.record;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.wirecord.io.Output;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -275,6 +277,16 @@ public final class Records implements Iterable<RecordBatch>, Serializable {
     @Override
     public String toString() {
         return "Records[" + length + " bytes]";
+    }
+
+    // Jackson writes only the property "empty", and would read any JSON object as no records.
+    @JsonCreator
+    @SuppressWarnings("unused")
+    private static Records fromJson(Map<String, Object> properties) {
+        if (!properties.containsValue(true)) {
+            throw new IllegalArgumentException("Jackson cannot read Records. Convert the message with WirecordJson");
+        }
+        return EMPTY;
     }
 
     private Object writeReplace() {

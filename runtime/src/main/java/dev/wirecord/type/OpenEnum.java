@@ -1,5 +1,7 @@
 package dev.wirecord.type;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.util.Objects;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Constants sort in their natural order, followed by unknown codes and then unknown names.
  *
+ * <p>Jackson writes and reads a constant as it does for the enum. It writes an unknown value as its {@link #toString}, which
+ * only the modules of {@code wirecord-json} read.
+ *
  * @param <E> the enum
  */
 public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>>, Serializable {
@@ -23,15 +28,29 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     private final @Nullable String name;
     private final int code;
 
-    @SuppressWarnings("unused") // Kryo calls it, and then sets the fields.
+    // Transient, because the other fields are stored data: Kryo writes them without names.
+    private final transient boolean isMapped;
+
+    /**
+     * Creates an instance whose fields the caller then sets. Kryo restores all of them. A mapper such as Gson skips what it
+     * does not recognize, such as a newer constant, and leaves what looks like code 0.
+     */
+    @SuppressWarnings("unused")
     private OpenEnum() {
-        this(null, null, 0);
+        this.constant = null;
+        this.name = null;
+        this.code = 0;
+        this.isMapped = !StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .getCallerClass()
+                .getName()
+                .contains(".kryo");
     }
 
     private OpenEnum(@Nullable E constant, @Nullable String name, int code) {
         this.constant = constant;
         this.name = name;
         this.code = code;
+        this.isMapped = false;
     }
 
     /** Wraps a constant. */
@@ -59,8 +78,13 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
         return Optional.ofNullable(constant);
     }
 
-    /** Returns the unknown code; empty for a constant or an unknown name. */
+    /**
+     * Returns the unknown code; empty for a constant or an unknown name.
+     *
+     * @throws IllegalStateException if a mapper created this instance by reflection, and gave it no value
+     */
     public OptionalInt unknownCode() {
+        requireValue();
         return constant == null && name == null ? OptionalInt.of(code) : OptionalInt.empty();
     }
 
@@ -81,7 +105,18 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     }
 
     private int rank() {
-        return constant != null ? 0 : name == null ? 1 : 2;
+        return constant != null ? 0 : name != null ? 2 : isLost() ? 3 : 1;
+    }
+
+    private boolean isLost() {
+        return isMapped && constant == null && name == null && code == 0;
+    }
+
+    private void requireValue() {
+        if (isLost()) {
+            throw new IllegalStateException("this OpenEnum has no value: a mapper such as Gson created it from data"
+                    + " that it did not recognize, for example a constant that this program does not know");
+        }
     }
 
     @Override
@@ -89,7 +124,8 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
         return other instanceof OpenEnum<?> that
                 && Objects.equals(constant, that.constant)
                 && Objects.equals(name, that.name)
-                && code == that.code;
+                && code == that.code
+                && isLost() == that.isLost();
     }
 
     /** Returns a hash code that, unlike an enum's own, is the same in every JVM. */
@@ -101,7 +137,29 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     /** Returns the constant's text, or the unknown value as in {@code unknown(7)}. */
     @Override
     public String toString() {
-        return constant != null ? constant.toString() : "unknown(" + (name != null ? name : code) + ")";
+        if (constant != null) {
+            return constant.toString();
+        }
+        return isLost() ? "(no value)" : "unknown(" + (name != null ? name : code) + ")";
+    }
+
+    // An unknown code is text, because Jackson would read a number as the ordinal of another constant.
+    @JsonValue
+    @SuppressWarnings("unused")
+    private Object toJson() {
+        requireValue();
+        return constant != null ? constant : toString();
+    }
+
+    @JsonCreator
+    @SuppressWarnings("unused")
+    private static <E extends Enum<E>> OpenEnum<E> fromJson(E constant) {
+        return of(constant);
+    }
+
+    private Object writeReplace() {
+        requireValue();
+        return this;
     }
 
     private Object readResolve() throws InvalidObjectException {

@@ -303,6 +303,8 @@ class SerializationTest {
         assertEquals(Optional.of(LINE), transport.send(index).find("a"));
         assertEquals(List.of(2, 3), transport.send(decoded.manyInt32s().subList(1, 3)));
         assertEquals(OpenEnum.<Status>unknown("x"), transport.send(OpenEnum.<Status>unknown("x")));
+        assertEquals(
+                0, transport.send(OpenEnum.<Status>unknown(0)).unknownCode().orElseThrow());
     }
 
     @ParameterizedTest
