@@ -69,6 +69,13 @@
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For Spring's JSON serializer. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Not the starter, whose logging would clash with the broker's. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

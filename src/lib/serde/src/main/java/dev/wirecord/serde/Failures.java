@@ -15,12 +15,33 @@ final class Failures {
                 "Failed to serialize data" + where("for", topic) + ": " + describe(cause), cause);
     }
 
+    /** Reports a topic without a class; {@code mapping} is null in an instance that was never configured. */
+    static SerializationException noClass(boolean isSerializing, @Nullable String topic, @Nullable ByTopic<?> mapping) {
+        String problem = mapping == null
+                ? "no record class is configured: create this instance with of(..), or call configure(..) first"
+                : "no record class is configured for this topic: add it to "
+                        + SerdeConfigs.topicsConfig(mapping.isKey()) + ", or set "
+                        + SerdeConfigs.classConfig(mapping.isKey()) + " for all unmapped topics";
+        String start = isSerializing
+                ? "Failed to serialize data" + where("for", topic)
+                : "Failed to deserialize data" + where("from", topic);
+        return new SerializationException(start + ": " + problem, new IllegalStateException(problem));
+    }
+
     static ClassCastException wrongClass(@Nullable String topic, Class<?> recordType, Object data) {
         String advice = data instanceof byte[]
                 ? ". Only a WirecordSerializer that is created from configs, outside a serde, passes byte[] through"
                 : "";
         return new ClassCastException("Failed to serialize data" + where("for", topic) + ": expected "
                 + recordType.getName() + ", but was " + data.getClass().getTypeName() + advice);
+    }
+
+    static SerializationException deserializing(@Nullable String topic, String problem) {
+        return new SerializationException("Failed to deserialize data" + where("from", topic) + ": " + problem);
+    }
+
+    static SerializationException deserializing(@Nullable String topic, Exception cause) {
+        return deserializing(topic, cause, Optional.empty());
     }
 
     static SerializationException deserializing(@Nullable String topic, Exception cause, Optional<String> likelyCause) {

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Recognizes the output of other serializers after decoding has failed. It never quotes the data, which may be private. */
 final class ForeignFormats {
 
-    private static final List<String> SCHEMA_ID_HEADERS = List.of("__value_schema_id", "__key_schema_id");
+    static final String VALUE_SCHEMA_ID_HEADER = "__value_schema_id";
+
+    private static final List<String> SCHEMA_ID_HEADERS = List.of(VALUE_SCHEMA_ID_HEADER, "__key_schema_id");
 
     // Registries count ids up. A larger number is more likely the start of a corrupt body.
     private static final int MAX_LIKELY_SCHEMA_ID = 1_000_000;

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SerializedCodec(Class<?> recordType, Class<?> codecType) implements Serializable {
 
-    static @Nullable SerializedCodec of(@Nullable MessageCodec<?> codec) throws NotSerializableException {
-        if (codec == null) {
-            return null;
-        }
+    static SerializedCodec of(MessageCodec<?> codec) throws NotSerializableException {
         SerializedCodec serialized = new SerializedCodec(codec.recordType(), codec.getClass());
         if (serialized.find().isEmpty()) {
             throw new NotSerializableException(serialized.notFound());
@@ -25,8 +22,9 @@ record SerializedCodec(Class<?> recordType, Class<?> codecType) implements Seria
         return serialized;
     }
 
-    MessageCodec<?> resolve() throws InvalidObjectException {
-        return find().orElseThrow(() -> new InvalidObjectException(notFound()));
+    @SuppressWarnings("unchecked") // A stream has no type arguments.
+    MessageCodec<Object> resolve() throws InvalidObjectException {
+        return (MessageCodec<Object>) find().orElseThrow(() -> new InvalidObjectException(notFound()));
     }
 
     private Optional<MessageCodec<?>> find() {

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deserializes every version of a record with {@link MessageCodec#decodeDetached}. Null stays null, and any
  * failure is a {@link SerializationException}. A result never shares memory with the input. Thread-safe and
- * serializable.
+ * serializable, as far as its {@linkplain #withFallback fallback} is.
  *
  * @param <T> the record
  */
@@ -30,16 +30,26 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private static final long serialVersionUID = 1L;
 
     private final boolean configurable;
-    private transient volatile @Nullable MessageCodec<T> codec;
+    // A fallback from withFallback takes the place of one from the configs.
+    private final boolean hasOwnFallback;
+    private transient volatile @Nullable ByTopic<MessageCodec<T>> codecs;
+    private transient volatile @Nullable Fallback<?> fallback;
 
     /** Creates a deserializer that gets its record class from {@link #configure}. */
     public WirecordDeserializer() {
-        this.configurable = true;
+        this(null, /* configurable= */ true, null, /* hasOwnFallback= */ false);
     }
 
-    private WirecordDeserializer(@Nullable MessageCodec<T> codec, boolean configurable) {
+    private WirecordDeserializer(
+            @Nullable ByTopic<MessageCodec<T>> codecs,
+            boolean configurable,
+            @Nullable Fallback<?> fallback,
+            boolean hasOwnFallback) {
+        requireDistinct(codecs, fallback);
         this.configurable = configurable;
-        this.codec = codec;
+        this.hasOwnFallback = hasOwnFallback;
+        this.codecs = codecs;
+        this.fallback = fallback;
     }
 
     /**
@@ -53,19 +63,76 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
 
     /** Returns a deserializer for a codec's record, without a {@code ServiceLoader} lookup. */
     public static <T> WirecordDeserializer<T> of(MessageCodec<T> codec) {
+        Objects.requireNonNull(codec, "codec must not be null");
         return new WirecordDeserializer<>(
-                Objects.requireNonNull(codec, "codec must not be null"), /* configurable= */ false);
+                ByTopic.forAll(codec), /* configurable= */ false, null, /* hasOwnFallback= */ false);
     }
 
     /**
-     * Reads the class config that {@link WirecordSerde} lists. A deserializer from {@code of} ignores it.
+     * Returns a copy that passes data in the topic's previous format, with its headers, to the previous deserializer. The
+     * choice depends on the first bytes, never on a failed decode, so a corrupt or newer value remains an error. The copy
+     * also configures and closes the fallback, and does not wrap its exceptions.
      *
-     * @throws ConfigException if it is missing or invalid
+     * @throws IllegalArgumentException if a version of the record starts with the same bytes as the format
+     */
+    public WirecordDeserializer<T> withFallback(FallbackFormat format, Deserializer<? extends T> previous) {
+        return with(new Fallback<>(format, previous, null));
+    }
+
+    /**
+     * Returns a copy as {@link #withFallback(FallbackFormat, Deserializer)} does, for a previous deserializer that returns
+     * another class, such as one that Avro has generated.
+     *
+     * @param converter converts each non-null result to the record
+     * @throws IllegalArgumentException if a version of the record starts with the same bytes as the format
+     */
+    public <P> WirecordDeserializer<T> withFallback(
+            FallbackFormat format, Deserializer<P> previous, Function<? super P, ? extends T> converter) {
+        return with(new Fallback<>(format, previous, Objects.requireNonNull(converter, "converter must not be null")));
+    }
+
+    private WirecordDeserializer<T> with(Fallback<?> own) {
+        return new WirecordDeserializer<>(codecs, configurable, own, /* hasOwnFallback= */ true);
+    }
+
+    private static <T> void requireDistinct(@Nullable ByTopic<MessageCodec<T>> codecs, @Nullable Fallback<?> fallback) {
+        if (codecs != null && fallback != null) {
+            codecs.all().forEach(fallback::requireDistinct);
+        }
+    }
+
+    /**
+     * Reads the class, topics and fallback configs that {@link WirecordSerde} lists, and configures the fallback. A
+     * deserializer from {@code of} only does the latter.
+     *
+     * @throws ConfigException if one is missing or invalid
      */
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        if (configurable) {
-            codec = new SerdeConfigs(configs, isKey).codec();
+        ByTopic<MessageCodec<T>> mapping = configurable ? new SerdeConfigs(configs, isKey).codecs() : codecs;
+        Fallback<?> previous = hasOwnFallback ? fallback : null;
+        if (configurable && !hasOwnFallback && !isKey) {
+            previous = FallbackConfigs.create(configs);
+        }
+        if (previous != null) {
+            try {
+                requireDistinct(mapping, previous);
+            } catch (IllegalArgumentException e) {
+                throw SerdeConfigs.invalid(WirecordSerde.VALUE_FALLBACK_FORMAT_CONFIG, previous.format(), e);
+            }
+            FallbackConfigs.configure(previous, configs, isKey);
+        }
+        // The codecs last, so that no other thread decodes the previous format without its fallback.
+        fallback = previous;
+        codecs = mapping;
+    }
+
+    /** Closes the fallback, if there is one. */
+    @Override
+    public void close() {
+        Fallback<?> previous = fallback;
+        if (previous != null) {
+            previous.deserializer().close();
         }
     }
 
@@ -93,19 +160,35 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
         return decode(topic, headers, copy, 0, copy.length);
     }
 
-    private T decode(@Nullable String topic, @Nullable Headers headers, byte[] array, int offset, int length) {
-        MessageCodec<T> current = codec;
+    private @Nullable T decode(
+            @Nullable String topic, @Nullable Headers headers, byte[] array, int offset, int length) {
+        ByTopic<MessageCodec<T>> mapping = codecs;
+        MessageCodec<T> codec = mapping == null ? null : mapping.find(topic);
+        if (codec == null) {
+            throw Failures.noClass(/* isSerializing= */ false, topic, mapping);
+        }
+        Fallback<?> previous = fallback;
+        if (previous != null && previous.accepts(codec, topic, headers, array, offset, length)) {
+            return previous.read(
+                    codec.recordType(), topic, headers, Arrays.copyOfRange(array, offset, offset + length));
+        }
         try {
-            return SerdeConfigs.requireConfigured(current).decodeDetached(array, offset, length);
+            return codec.decodeDetached(array, offset, length);
         } catch (RuntimeException e) {
             byte[] data = Arrays.copyOfRange(array, offset, offset + length);
-            throw Failures.deserializing(
-                    topic, e, current == null ? Optional.empty() : ForeignFormats.detect(current, headers, data));
+            throw Failures.deserializing(topic, e, ForeignFormats.detect(codec, headers, data));
         }
     }
 
     private Object writeReplace() throws NotSerializableException {
-        return new Serialized(SerializedCodec.of(codec), configurable);
+        ByTopic<MessageCodec<T>> mapping = codecs;
+        MessageCodec<T> unmapped = mapping == null ? null : mapping.unmapped();
+        return new Serialized(
+                unmapped == null ? null : SerializedCodec.of(unmapped),
+                configurable,
+                SerializedTopics.of(mapping, codec -> codec, codec -> ""),
+                fallback,
+                hasOwnFallback);
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -114,10 +197,21 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     }
 
     /** The serialization proxy. Its name and components are stored data. */
-    private record Serialized(@Nullable SerializedCodec codec, boolean configurable) implements Serializable {
+    private record Serialized(
+            @Nullable SerializedCodec codec,
+            boolean configurable,
+            @Nullable SerializedTopics topics,
+            @Nullable Fallback<?> fallback,
+            boolean hasOwnFallback)
+            implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
-            return new WirecordDeserializer<>(codec == null ? null : codec.resolve(), configurable);
+            MessageCodec<Object> unmapped = codec == null ? null : codec.resolve();
+            return new WirecordDeserializer<>(
+                    SerializedTopics.resolve(topics, unmapped, (mapped, versions) -> mapped),
+                    configurable,
+                    fallback,
+                    hasOwnFallback);
         }
     }
 }

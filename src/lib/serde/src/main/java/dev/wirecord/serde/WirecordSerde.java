@@ -14,7 +14,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record. Create it with {@code of},
+ * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record, or one per topic. Create it with {@code of},
  * or name this class in a client's configs together with the configs below. Thread-safe and serializable.
  *
  * <p>The versions to write default to {@code "1+"} for a {@code @KafkaEvent}, and are required for any other record. With a
@@ -38,6 +38,25 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
 
     /** The config for the version range or single version in which values are written. Events and deserializers do not need it. */
     public static final String VALUE_VERSION_CONFIG = "wirecord.value.version";
+
+    /** The config that maps topics to the record classes of keys, as {@link #VALUE_TOPICS_CONFIG} does for values. */
+    public static final String KEY_TOPICS_CONFIG = "wirecord.key.topics";
+
+    /**
+     * The config that maps topics to the record classes of values: a list of {@code topic:class} or
+     * {@code topic:class:versions}. An entry also covers the topic's retry and dead letter topics, such as
+     * {@code orders-retry-0} and {@code orders-dlt}. Other topics have {@link #VALUE_CLASS_CONFIG}, or else are an error.
+     */
+    public static final String VALUE_TOPICS_CONFIG = "wirecord.value.topics";
+
+    /**
+     * The config for the {@linkplain WirecordDeserializer#withFallback previous deserializer} of values: a {@code Class} or its
+     * name. It is configured with the client's configs.
+     */
+    public static final String VALUE_FALLBACK_DESERIALIZER_CONFIG = "wirecord.value.fallback.deserializer";
+
+    /** The config for the {@link FallbackFormat} of that deserializer: {@code json} or {@code schema-registry}. */
+    public static final String VALUE_FALLBACK_FORMAT_CONFIG = "wirecord.value.fallback.format";
 
     private final WirecordSerializer<T> serializer;
     private final WirecordDeserializer<T> deserializer;
@@ -118,7 +137,7 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     }
 
     /**
-     * Reads the class and version configs. A serde from {@code of} ignores them.
+     * Reads the configs that this class lists. A serde from {@code of} ignores them.
      *
      * @throws ConfigException if one is missing or invalid
      */
@@ -126,6 +145,12 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     public void configure(Map<String, ?> configs, boolean isKey) {
         serializer.configure(configs, isKey);
         deserializer.configure(configs, isKey);
+    }
+
+    /** Closes the fallback that the configs have named, if there is one. */
+    @Override
+    public void close() {
+        deserializer.close();
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
 
     private final boolean configurable;
     private final boolean passesBytesThrough;
-    private transient volatile @Nullable ValueEncoder<T> encoder;
+    private transient volatile @Nullable ByTopic<ValueEncoder<T>> encoders;
 
     /**
      * Creates a serializer that gets its record class and versions from {@link #configure}. Unlike one from {@code of} or
@@ -38,13 +38,14 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     }
 
     private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean passesBytesThrough) {
-        this(encoder, /* configurable= */ encoder == null, passesBytesThrough);
+        this(encoder == null ? null : ByTopic.forAll(encoder), /* configurable= */ encoder == null, passesBytesThrough);
     }
 
-    private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean configurable, boolean passesBytesThrough) {
+    private WirecordSerializer(
+            @Nullable ByTopic<ValueEncoder<T>> encoders, boolean configurable, boolean passesBytesThrough) {
         this.configurable = configurable;
         this.passesBytesThrough = passesBytesThrough;
-        this.encoder = encoder;
+        this.encoders = encoders;
     }
 
     /** Returns the serializer of a configurable serde. In Kafka Streams, a {@code byte[]} means that the serde is wrong. */
@@ -116,49 +117,56 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     }
 
     /**
-     * Reads the class and version configs that {@link WirecordSerde} lists. A serializer from {@code of} ignores them.
+     * Reads the class, topics and version configs that {@link WirecordSerde} lists. A serializer from {@code of} ignores them.
      *
      * @throws ConfigException if one is missing or invalid
      */
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         if (configurable) {
-            encoder = new SerdeConfigs(configs, isKey).encoder();
+            encoders = new SerdeConfigs(configs, isKey).encoders();
         }
     }
 
     /**
      * Returns the version and the body, or null for null.
      *
-     * @throws ClassCastException if the value is not of the record class, as Kafka's serializers do
-     * @throws SerializationException if the value cannot be written
+     * @throws ClassCastException if the value is not of the topic's record class, as Kafka's serializers do
+     * @throws SerializationException if the value cannot be written, or the topic has no record class
      */
     @Override
     public byte @Nullable [] serialize(@Nullable String topic, @Nullable T data) {
         if (data == null) {
             return null;
         }
-        ValueEncoder<T> current = encoder;
-        if (current != null && !current.recordType().isInstance(data)) {
-            if (passesBytesThrough && data instanceof byte[] bytes) {
+        ByTopic<ValueEncoder<T>> mapping = encoders;
+        ValueEncoder<T> current = mapping == null ? null : mapping.find(topic);
+        if (current == null || !current.recordType().isInstance(data)) {
+            if (mapping != null && passesBytesThrough && data instanceof byte[] bytes) {
                 return bytes;
+            }
+            if (current == null) {
+                throw Failures.noClass(/* isSerializing= */ true, topic, mapping);
             }
             // Not wrapped: Kafka Streams lets its production exception handler skip every other exception.
             throw Failures.wrongClass(topic, current.recordType(), data);
         }
         try {
-            return SerdeConfigs.requireConfigured(current).encode(data);
+            return current.encode(data);
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
         }
     }
 
     private Object writeReplace() throws NotSerializableException {
-        ValueEncoder<T> current = encoder;
-        return current == null
-                ? new Serialized(null, "", configurable, passesBytesThrough)
-                : new Serialized(
-                        SerializedCodec.of(current.codec()), current.versions(), configurable, passesBytesThrough);
+        ByTopic<ValueEncoder<T>> mapping = encoders;
+        ValueEncoder<T> unmapped = mapping == null ? null : mapping.unmapped();
+        return new Serialized(
+                unmapped == null ? null : SerializedCodec.of(unmapped.codec()),
+                unmapped == null ? "" : unmapped.versions(),
+                configurable,
+                passesBytesThrough,
+                SerializedTopics.of(mapping, ValueEncoder::codec, ValueEncoder::versions));
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -167,13 +175,18 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
 
     /** The serialization proxy. Its name and components are stored data. */
     private record Serialized(
-            @Nullable SerializedCodec codec, String versions, boolean configurable, boolean passesBytesThrough)
+            @Nullable SerializedCodec codec,
+            String versions,
+            boolean configurable,
+            boolean passesBytesThrough,
+            @Nullable SerializedTopics topics)
             implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
             try {
-                ValueEncoder<?> encoder = codec == null ? null : ValueEncoder.of(codec.resolve(), versions);
-                return new WirecordSerializer<>(encoder, configurable, passesBytesThrough);
+                ValueEncoder<Object> unmapped = codec == null ? null : ValueEncoder.of(codec.resolve(), versions);
+                return new WirecordSerializer<>(
+                        SerializedTopics.resolve(topics, unmapped, ValueEncoder::of), configurable, passesBytesThrough);
             } catch (RuntimeException e) {
                 InvalidObjectException error =
                         new InvalidObjectException("cannot restore a WirecordSerializer: " + e.getMessage());

@@ -20,6 +20,7 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,35 @@ class SerializableTest {
             assertArrayEquals(NOTED_BYTES, copy.serializer().serialize("t", NOTED));
             assertEquals(NOTED, copy.deserializer().deserialize("t", NOTED_BYTES));
         }
+    }
+
+    @Test
+    void serdeKeepsItsTopics() throws Exception {
+        WirecordSerde<Order> serde = new WirecordSerde<>();
+        serde.configure(
+                Map.of(WirecordSerde.KEY_TOPICS_CONFIG, "a:%1$s:0+, b:%1$s:1".formatted(Order.class.getName())), true);
+
+        WirecordSerde<Order> copy = copy(serde);
+
+        assertArrayEquals(PLAIN_BYTES, copy.serializer().serialize("a-dlt", PLAIN));
+        assertEquals(1, copy.serializer().serialize("b", PLAIN)[1]);
+        assertEquals(NOTED, copy.deserializer().deserialize("b", NOTED_BYTES));
+        String message = assertThrows(
+                        SerializationException.class, () -> copy.deserializer().deserialize("c", NOTED_BYTES))
+                .getMessage();
+        assertTrue(message.contains(WirecordSerde.KEY_TOPICS_CONFIG), message);
+    }
+
+    @Test
+    void deserializerKeepsItsFallbackOrIsNotWritten() throws Exception {
+        WirecordDeserializer<Order> orders = WirecordDeserializer.of(Order.class);
+        var previous = (Deserializer<Order> & Serializable) (topic, data) -> NOTED;
+
+        assertEquals(
+                NOTED, copy(orders.withFallback(FallbackFormat.JSON, previous)).deserialize("t", new byte[] {'{'}));
+        assertThrows(
+                NotSerializableException.class,
+                () -> copy(orders.withFallback(FallbackFormat.JSON, (topic, data) -> NOTED)));
     }
 
     @Test

@@ -1,0 +1,156 @@
+package dev.wirecord.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.support.Page;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
+import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
+
+/** Checks what migration.md says outside Spring Boot; the project src/it/projects/springboot follows its steps. */
+class MigrationPageTest {
+
+    @KafkaEvent
+    record Cart(String customer, List<String> items) {}
+
+    /** Stands for a class that Avro has generated. */
+    record AvroCart(CharSequence customer) {}
+
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final Cart CART = new Cart("ann", List.of("tea"));
+
+    private final Serializer<Cart> jsonSerializer = new JacksonJsonSerializer<>();
+    private final Deserializer<Cart> jsonDeserializer = new JacksonJsonDeserializer<>(Cart.class);
+    private final Serde<Cart> json = Serdes.serdeFrom(jsonSerializer, jsonDeserializer);
+    private final Serde<Cart> readsBoth;
+    private final Serde<Cart> writesWirecord;
+
+    @TempDir
+    private Path stateDirectory;
+
+    MigrationPageTest() {
+        // tag::manual[]
+        Deserializer<Cart> both =
+                WirecordDeserializer.of(Cart.class).withFallback(FallbackFormat.JSON, jsonDeserializer);
+
+        Serde<Cart> step2 = Serdes.serdeFrom(jsonSerializer, both);
+        Serde<Cart> step3 = Serdes.serdeFrom(WirecordSerializer.of(Cart.class), both);
+        // end::manual[]
+        readsBoth = step2;
+        writesWirecord = step3;
+    }
+
+    private Cart toCart(AvroCart avro) {
+        return new Cart(avro.customer().toString(), null);
+    }
+
+    @Test
+    void thePageShowsTheseExamples() {
+        Page.read("migration.md").assertShowsExamplesOf(MigrationPageTest.class);
+    }
+
+    @Test
+    void avroIsConverted() {
+        Deserializer<AvroCart> avroDeserializer =
+                (topic, data) -> new AvroCart(new String(data, 6, data[5] / 2, UTF_8));
+        // tag::manual[]
+        Deserializer<Cart> both = WirecordDeserializer.of(Cart.class)
+                .withFallback(FallbackFormat.SCHEMA_REGISTRY, avroDeserializer, this::toCart);
+        // end::manual[]
+
+        assertEquals(
+                new Cart("ann", null), both.deserialize("carts", HexFormat.of().parseHex("000000000706616e6e")));
+        assertEquals(CART, both.deserialize("carts", write(writesWirecord, CART)));
+    }
+
+    @Test
+    void onlyJacksonsCollectionsCanBeModified() {
+        Deserializer<Cart> both = readsBoth.deserializer();
+        List<String> fromJson = both.deserialize("carts", write(json, CART)).items();
+        List<String> fromWirecord =
+                both.deserialize("carts", write(writesWirecord, CART)).items();
+
+        fromJson.add("milk");
+        assertThrows(UnsupportedOperationException.class, () -> fromWirecord.add("milk"));
+        List<String> copy = new ArrayList<>(fromWirecord);
+        copy.add("milk");
+        assertEquals(fromJson, copy);
+    }
+
+    @Test
+    void theSerializerRejectsSomeValuesThatJsonTakes() {
+        for (Cart cart : List.of(new Cart("a".repeat(32_768), null), new Cart("a", Collections.singletonList(null)))) {
+            assertEquals(cart, readsBoth.deserializer().deserialize("carts", write(json, cart)));
+            assertThrows(SerializationException.class, () -> write(writesWirecord, cart));
+        }
+    }
+
+    @Test
+    void aForeignKeyJoinKeepsWorkingWithTheOldSerializerOnItsLeftTable() {
+        assertEquals(List.of("before", "after", "after", "repaired"), join(json, readsBoth));
+    }
+
+    @Test
+    void aForeignKeyJoinMissesUpdatesAfterItsLeftSerializerChanges() {
+        assertEquals(List.of("before", "after", "repaired"), join(readsBoth, writesWirecord));
+        assertEquals(List.of("before", "after", "repaired"), join(writesWirecord, readsBoth));
+    }
+
+    /** Updates the right table across a deployment, then writes the left row again as Wirecord, and updates once more. */
+    private List<String> join(Serde<Cart> before, Serde<Cart> after) {
+        AtomicReference<Serde<Cart>> deployed = new AtomicReference<>(before);
+        Serde<Cart> carts = Serdes.serdeFrom(
+                (topic, cart) -> deployed.get().serializer().serialize(topic, cart),
+                (topic, bytes) -> deployed.get().deserializer().deserialize(topic, bytes));
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("carts", Consumed.with(TEXT, carts))
+                .join(
+                        builder.table("customers", Consumed.with(TEXT, TEXT)),
+                        Cart::customer,
+                        (cart, customer) -> customer)
+                .toStream()
+                .to("out", Produced.with(TEXT, TEXT));
+        Properties configs = new Properties();
+        configs.put("state.dir", stateDirectory.toString());
+        configs.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build(), configs)) {
+            var customers = driver.createInputTopic("customers", TEXT.serializer(), TEXT.serializer());
+            var left = driver.createInputTopic(
+                    "carts", TEXT.serializer(), Serdes.ByteArray().serializer());
+            customers.pipeInput("ann", "before");
+            left.pipeInput("1", write(json, CART));
+            deployed.set(after);
+            customers.pipeInput("ann", "after");
+            left.pipeInput("1", write(writesWirecord, CART));
+            customers.pipeInput("ann", "repaired");
+            return driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
+                    .readValuesToList();
+        }
+    }
+
+    private static byte[] write(Serde<Cart> serde, Cart cart) {
+        return serde.serializer().serialize("carts", cart);
+    }
+}
