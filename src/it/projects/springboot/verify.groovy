@@ -14,3 +14,12 @@ assert shown.size() == 2
 // The page closes the test class after its first test.
 assert sources[0].contains(shown[0])
 assert sources[1].contains(shown[1].replaceFirst(/\n}\z/, ''))
+
+// migration.md shows the record and the properties of the application that moved.
+assert new File(basedir, 'target/surefire-reports/TEST-com.example.MigrationTest.xml').text.contains('tests="2"')
+def migration = new File(basedir, '../../../../site/migration.md').text
+def blocks = { language -> (migration =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
+def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
+assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))
+assert blocks('properties') == ['read', 'fallback', 'write']
+        .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }

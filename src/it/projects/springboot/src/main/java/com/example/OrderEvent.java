@@ -1,0 +1,30 @@
+package com.example;
+
+import dev.wirecord.annotation.KafkaCode;
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.type.OpenEnum;
+import dev.wirecord.type.TaggedFields;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+@KafkaEvent
+public sealed interface OrderEvent {
+    @KafkaCode(0)
+    record Placed(
+            UUID id, OpenEnum<Status> status, List<String> items, BigDecimal total, Instant at, TaggedFields unknown)
+            implements OrderEvent {}
+
+    @KafkaCode(1)
+    record Cancelled(UUID id, String reason) implements OrderEvent {}
+
+    @KafkaUnknown
+    record Other(TaggedFields fields) implements OrderEvent {}
+
+    enum Status {
+        NEW,
+        PAID
+    }
+}
