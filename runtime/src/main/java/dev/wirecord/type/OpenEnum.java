@@ -32,18 +32,19 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
     private final transient boolean isMapped;
 
     /**
-     * Creates an instance whose fields the caller then sets. Kryo restores all of them. A mapper such as Gson skips what it
-     * does not recognize, such as a newer constant, and leaves what looks like code 0.
+     * Creates an instance whose fields the caller then sets. Kryo restores all of them. Gson, and a Jackson that does not
+     * see the annotations, skip what they do not recognize, such as a newer constant, and leave what looks like code 0.
      */
     @SuppressWarnings("unused")
     private OpenEnum() {
         this.constant = null;
         this.name = null;
         this.code = 0;
-        this.isMapped = !StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        String caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .getCallerClass()
-                .getName()
-                .contains(".kryo");
+                .getName();
+        // Not by prefix, so that relocated copies count too.
+        this.isMapped = caller.contains(".gson.") || caller.contains(".jackson.");
     }
 
     private OpenEnum(@Nullable E constant, @Nullable String name, int code) {

@@ -154,6 +154,15 @@ class PlainMappersTest {
         assertHasNoValue(relocated.copy(PAID, Order.class));
     }
 
+    @Test
+    void otherCallersOfTheConstructorRestoreCodeZero() throws ReflectiveOperationException {
+        // As a custom instantiator strategy of Kryo does.
+        var constructor = OpenEnum.class.getDeclaredConstructor();
+        constructor.setAccessible(true);
+
+        assertEquals(OpenEnum.unknown(0), constructor.newInstance());
+    }
+
     private static void assertHasNoValue(Order order) {
         String message =
                 assertThrows(InvalidValueException.class, () -> encode(order)).toString();
