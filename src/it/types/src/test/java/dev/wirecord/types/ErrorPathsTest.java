@@ -17,6 +17,7 @@ import dev.wirecord.annotation.WireType;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.type.ExactInstant;
+import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -241,6 +242,9 @@ class ErrorPathsTest {
     @KafkaMessage(type = MessageType.DATA, versions = "1", flexible = "0+")
     record Poll(Choice choice, TaggedFields others) {}
 
+    @KafkaMessage(type = MessageType.DATA, versions = "1", flexible = "0+")
+    record Ballot(@KafkaField(tag = 0) int weight, TaggedFields others) {}
+
     @Test
     void aSealedValueHasOnePath() {
         assertEquals(
@@ -255,6 +259,9 @@ class ErrorPathsTest {
         Choice choice = new First(0, id(""));
         String hex = encode(new Poll(choice, TaggedFields.EMPTY), 1);
 
+        assertEquals(
+                Optional.of("taggedFields"),
+                invalid(new Ballot(0, TaggedFields.of(TaggedField.of(0))), 1).fieldPath());
         assertEquals(Optional.of("taggedFields"), malformedPath(Poll.class, hex.substring(0, hex.length() - 2)));
     }
 }
