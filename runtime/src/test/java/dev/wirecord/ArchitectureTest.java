@@ -20,7 +20,7 @@ class ArchitectureTest {
     private static final Pattern LIBRARIES = Pattern.compile("(org\\.xerial|net\\.jpountz|com\\.github\\.luben)\\..*");
     // Programs compile and run without the annotations of JSpecify and Jackson.
     private static final Pattern ALLOWED = Pattern.compile("(java|dev\\.wirecord|org\\.jspecify\\.annotations)\\..*"
-            + "|com\\.fasterxml\\.jackson\\.annotation\\.Json(Creator|Value)");
+            + "|com\\.fasterxml\\.jackson\\.annotation\\.JsonProperty");
 
     @Test
     void everyPackageSaysWhatItIsFor() {

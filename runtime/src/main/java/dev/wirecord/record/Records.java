@@ -1,13 +1,12 @@
 package dev.wirecord.record;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.wirecord.io.Output;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -279,14 +278,13 @@ public final class Records implements Iterable<RecordBatch>, Serializable {
         return "Records[" + length + " bytes]";
     }
 
-    // Jackson writes only the property "empty", and would read any JSON object as no records.
-    @JsonCreator
+    // Unless it sees the fields, Jackson writes only the property "empty", and would read that as no records.
+    @JsonProperty
     @SuppressWarnings("unused")
-    private static Records fromJson(Map<String, Object> properties) {
-        if (!properties.containsValue(true)) {
+    private void setEmpty(boolean empty) {
+        if (array == null) {
             throw new IllegalArgumentException("Jackson cannot read Records. Convert the message with WirecordJson");
         }
-        return EMPTY;
     }
 
     private Object writeReplace() {

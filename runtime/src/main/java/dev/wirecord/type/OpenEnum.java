@@ -1,7 +1,6 @@
 package dev.wirecord.type;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.util.Objects;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Constants sort in their natural order, followed by unknown codes and then unknown names.
  *
- * <p>Jackson writes and reads a constant as it does for the enum. It writes an unknown value as its {@link #toString}, which
- * only the modules of {@code wirecord-json} read.
+ * <p>With the modules of {@code wirecord-json}, Jackson treats it like the enum. Without them, it is a JSON object.
  *
  * @param <E> the enum
  */
@@ -24,16 +22,22 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
 
     private static final long serialVersionUID = 1L;
 
+    // Not @JsonValue and @JsonCreator, which would conflict with those in the mix-ins of programs.
+    @JsonProperty
     private final @Nullable E constant;
+
+    @JsonProperty
     private final @Nullable String name;
+
+    @JsonProperty
     private final int code;
 
     // Transient, because the other fields are stored data: Kryo writes them without names.
     private final transient boolean isMapped;
 
     /**
-     * Creates an instance whose fields the caller then sets. Kryo restores all of them. Gson, and a Jackson that does not
-     * see the annotations, skip what they do not recognize, such as a newer constant, and leave what looks like code 0.
+     * Creates an instance whose fields the caller then sets. Kryo restores all of them. Gson and Jackson can
+     * skip what they do not recognize, such as a newer constant, and leave what looks like code 0.
      */
     @SuppressWarnings("unused")
     private OpenEnum() {
@@ -142,20 +146,6 @@ public final class OpenEnum<E extends Enum<E>> implements Comparable<OpenEnum<E>
             return constant.toString();
         }
         return isLost() ? "(no value)" : "unknown(" + (name != null ? name : code) + ")";
-    }
-
-    // An unknown code is text, because Jackson would read a number as the ordinal of another constant.
-    @JsonValue
-    @SuppressWarnings("unused")
-    private Object toJson() {
-        requireValue();
-        return constant != null ? constant : toString();
-    }
-
-    @JsonCreator
-    @SuppressWarnings("unused")
-    private static <E extends Enum<E>> OpenEnum<E> fromJson(E constant) {
-        return of(constant);
     }
 
     private Object writeReplace() {

@@ -1,6 +1,6 @@
 package dev.wirecord.type;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
@@ -9,7 +9,6 @@ import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The tagged fields of a struct that its record does not know, in ascending order of their tags (KIP-482). A record with
@@ -144,16 +143,14 @@ public sealed class TaggedFields implements Iterable<TaggedField>, Serializable 
         return fields().toString();
     }
 
-    // Jackson writes only the property "empty", and would read any JSON object as no fields.
-    @JsonCreator
+    // Jackson writes only the property "empty", and would otherwise read any JSON object as no fields.
+    @JsonProperty
     @SuppressWarnings("unused")
-    private static TaggedFields fromJson(Map<String, Object> properties) {
-        // By value, because a naming strategy may have renamed the property.
-        if (!properties.values().stream().allMatch(Boolean.TRUE::equals)) {
+    private void setEmpty(boolean empty) {
+        if (!empty) {
             throw new IllegalArgumentException("unknown tagged fields cannot be read from JSON. To drop them,"
                     + " register the Jackson module of wirecord-json");
         }
-        return EMPTY;
     }
 
     Object writeReplace() {

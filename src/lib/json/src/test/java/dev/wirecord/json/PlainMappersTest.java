@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -94,28 +96,44 @@ class PlainMappersTest {
 
     @ParameterizedTest
     @MethodSource("jacksons")
-    void jacksonKeepsTheJsonOfTheEnum(Mapper mapper) {
+    void jacksonFailsForWhatItCannotRestore(Mapper mapper) {
+        Stream.of(
+                        mapper.write(new Order(PAID.status(), TaggedFields.of(TaggedField.of(0, (byte) 1)))),
+                        mapper.write(new NextOrder(OpenEnum.of(NextStatus.SHIPPED))),
+                        "{\"status\":\"PAID\"}")
+                .forEach(json -> assertThrows(RuntimeException.class, () -> mapper.read(json, Order.class), json));
+        assertHasNoValue(mapper.read("{\"status\":{\"known\":true}}", Order.class));
+
+        String batches = mapper.write(new Batches(Records.of(new byte[1])));
+        assertThrows(RuntimeException.class, () -> mapper.read(batches, Batches.class));
+    }
+
+    /** What a program can have written to give an {@code OpenEnum} the JSON of its enum. */
+    abstract static class MixIn {
+        @JsonCreator
+        static <E extends Enum<E>> OpenEnum<E> of(E constant) {
+            return OpenEnum.of(constant);
+        }
+
+        @JsonValue
+        @Override
+        public abstract String toString();
+    }
+
+    @Test
+    void aMixInOfAProgramStillWorks() {
+        Mapper mapper = Mapper.of(new ObjectMapper().addMixIn(OpenEnum.class, MixIn.class));
+
         assertTrue(mapper.write(PAID).contains("\"status\":\"PAID\""), mapper.write(PAID));
-        assertEquals(
-                PAID.status(), mapper.read("{\"status\":\"PAID\"}", Order.class).status());
+        assertEquals(PAID, mapper.copy(PAID, Order.class));
     }
 
     @ParameterizedTest
     @MethodSource("jacksons")
-    void jacksonFailsForWhatItCannotRestore(Mapper mapper) {
-        // Code 1 is the ordinal of PAID.
-        Stream.of(
-                        new Order(OpenEnum.unknown(1), TaggedFields.EMPTY),
-                        new Order(OpenEnum.unknown("SHIPPED"), TaggedFields.EMPTY),
-                        new Order(PAID.status(), TaggedFields.of(TaggedField.of(0, (byte) 1))),
-                        new NextOrder(OpenEnum.of(NextStatus.SHIPPED)))
-                .map(mapper::write)
-                .forEach(json -> assertThrows(RuntimeException.class, () -> mapper.read(json, Order.class), json));
-        assertThrows(RuntimeException.class, () -> mapper.read("{\"status\":{\"known\":true}}", Order.class));
+    void jsonThatWasWrittenWithVisibleFieldsIsRead(Mapper mapper) {
+        String stored = "{\"status\":{\"constant\":\"PAID\",\"name\":null,\"code\":0,\"known\":true}}";
 
-        String batches = mapper.write(new Batches(Records.of(new byte[1])));
-        assertThrows(RuntimeException.class, () -> mapper.read(batches, Batches.class));
-        assertEquals(new Batches(Records.EMPTY), mapper.copy(new Batches(Records.EMPTY), Batches.class));
+        assertEquals(PAID.status(), mapper.read(stored, Order.class).status());
     }
 
     @Test
@@ -132,8 +150,8 @@ class PlainMappersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("gsons")
-    void gsonKeepsUnknownValues(Mapper mapper) {
+    @MethodSource({"jacksons", "gsons"})
+    void unknownValuesSurvive(Mapper mapper) {
         History history = new History(List.of(OpenEnum.unknown(1), OpenEnum.unknown("SHIPPED")));
 
         assertEquals(history, mapper.copy(history, History.class));
