@@ -89,16 +89,12 @@ public final class ModelFactory {
                 .map(FieldDeclaration::component)
                 .findFirst()
                 .orElse(null);
-        int live = fields.size()
-                - (int) struct.fields().stream()
-                        .filter(struct.retired()::contains)
-                        .count();
         return new StructModel(
                 schema,
                 struct.common(),
                 struct.className(),
-                fields.subList(0, live),
-                fields.subList(live, fields.size()),
+                fields.stream().filter(field -> !field.isRetired()).toList(),
+                fields,
                 components,
                 taggedFields,
                 struct.element() != null && RecordElements.isOverloaded(struct.element()),
@@ -119,6 +115,7 @@ public final class ModelFactory {
                 KafkaTypes.carrier(field),
                 element,
                 struct,
+                owner.retired().contains(field),
                 owner.isSealedEvent());
     }
 

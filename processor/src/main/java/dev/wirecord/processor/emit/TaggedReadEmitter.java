@@ -35,7 +35,10 @@ final class TaggedReadEmitter {
     /** Adds the code, behind the run of fields before the section, and what the constructor gets for the unknown fields. */
     void emit(MethodBody body, FixedReadRun run, Map<String, CodeBlock> arguments) {
         List<FieldModel> known = taggedFields(struct);
-        if (known.isEmpty() && struct.retired().isEmpty()) {
+        List<FieldModel> retired = struct.schemaFields().stream()
+                .filter(field -> field.isRetired() && field.schema().hasTag())
+                .toList();
+        if (known.isEmpty() && retired.isEmpty()) {
             emitWithoutKnown(body, run, arguments);
             return;
         }
@@ -46,7 +49,7 @@ final class TaggedReadEmitter {
         body.statement("int end = in.readTaggedFieldEndIndex()");
         body.begin("switch (tag)");
         emitCases(known, body);
-        for (FieldModel field : struct.retired()) {
+        for (FieldModel field : retired) {
             body.add(CodeBlock.of(
                     "case $L -> in.skipToIndex(end); // retired\n",
                     field.schema().tag()));

@@ -88,7 +88,6 @@ final class LockedLayouts {
                 meaning(field, owner, inSet),
                 facts(
                         field,
-                        owner,
                         Stream.concat(outerAdapters.stream(), adapters.own().stream())
                                 .toList()),
                 field.struct() == null
@@ -96,11 +95,11 @@ final class LockedLayouts {
                         : fields(field.struct(), flexible, inSet || field.isStructSet(), adapters.ofFirstMember()));
     }
 
-    private static JavaFacts facts(FieldModel field, StructModel owner, List<String> adapters) {
+    private static JavaFacts facts(FieldModel field, List<String> adapters) {
         LogicalType type = field.conversion().logicalType();
         StructModel struct = field.struct();
         return new JavaFacts(
-                owner.retired().contains(field),
+                field.isRetired(),
                 type.isSet()
                         ? JavaFacts.Container.SET
                         : type.kind() == Kind.MAP ? JavaFacts.Container.MAP : JavaFacts.Container.LIST,

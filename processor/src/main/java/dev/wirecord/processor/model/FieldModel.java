@@ -18,6 +18,7 @@ import dev.wirecord.schema.Versions;
  * @param carrier the kind of the wire type
  * @param element for a list the kind of its elements' type, and otherwise the same as {@code carrier}
  * @param struct the struct that is the field's type or element type, or null
+ * @param isRetired whether only the schema still has the field
  * @param isSelf whether the value is the struct's own Java object, as for the only field of a sealed event
  */
 public record FieldModel(
@@ -28,6 +29,7 @@ public record FieldModel(
         Carrier carrier,
         Carrier element,
         StructModel struct,
+        boolean isRetired,
         boolean isSelf) {
 
     /** The type of the value, or of the elements of an array. Null for structs. */

@@ -3,7 +3,6 @@ package dev.wirecord.processor.model;
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.schema.StructSchema;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A struct, and the record that carries it.
@@ -12,7 +11,7 @@ import java.util.stream.Stream;
  * @param common whether fields may use it after its last version, or in none
  * @param className the record
  * @param fields the fields in the order of declaration
- * @param retired the tagged fields that only the schema still has
+ * @param schemaFields the same and the retired fields, in the order of the schema
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
  * @param overloaded whether arguments need exactly the components' types to select the canonical constructor
@@ -23,7 +22,7 @@ public record StructModel(
         boolean common,
         ClassName className,
         List<FieldModel> fields,
-        List<FieldModel> retired,
+        List<FieldModel> schemaFields,
         List<String> components,
         String taggedFields,
         boolean overloaded,
@@ -34,7 +33,7 @@ public record StructModel(
 
     public StructModel {
         fields = List.copyOf(fields);
-        retired = List.copyOf(retired);
+        schemaFields = List.copyOf(schemaFields);
         components = List.copyOf(components);
     }
 
@@ -52,11 +51,6 @@ public record StructModel(
     /** Returns the name of a class that is generated for a record. */
     public static ClassName generatedName(ClassName className, String suffix) {
         return ClassName.get(className.packageName(), String.join("_", className.simpleNames()) + suffix);
-    }
-
-    /** Returns the fields of the schema, in its order: the retired ones are last. */
-    public List<FieldModel> schemaFields() {
-        return Stream.concat(fields.stream(), retired.stream()).toList();
     }
 
     /** Returns whether the record has so many components that its codec methods are split into parts. */

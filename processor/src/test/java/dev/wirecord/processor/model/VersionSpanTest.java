@@ -30,6 +30,7 @@ class VersionSpanTest {
                 Carrier.LIST,
                 Carrier.STRUCT,
                 struct,
+                false,
                 false);
     }
 
@@ -43,7 +44,7 @@ class VersionSpanTest {
                 false,
                 ClassName.get("org.example", name),
                 List.of(fields),
-                List.of(),
+                List.of(fields),
                 List.of(),
                 null,
                 false,
