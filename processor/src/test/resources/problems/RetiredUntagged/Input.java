@@ -9,9 +9,9 @@ class Input {
         @KafkaRetired
         record Retired(
                 int discount,
-                //  ^ [RetiredUntagged] Only tagged fields can be retired, but Retired.discount has no tag. Move it back and end its `versions` with the last released version.
+                //  ^ [RetiredUntagged] Retired.discount has no tag, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = ""` if it was the first.
                 @KafkaField(versions = "0+", tagged = "1+", tag = 0) int tip) {}
-                //                                    ^ [RetiredUntagged] Only tagged fields can be retired, but Retired.tip is not tagged in version 0. Move it back until the message drops its untagged versions.
+                //                                    ^ [RetiredUntagged] Retired.tip is not tagged in version 0, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = ""` if it was the first.
     }
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")

@@ -86,4 +86,11 @@ public @interface KafkaField {
      * @see KafkaMessage#adapters()
      */
     Class<?> adapter() default void.class;
+
+    /**
+     * Returns the position of an untagged component of a {@link KafkaRetired} record: the name of the untagged component
+     * before it, retired or not, or {@code ""} if it is the first. Such a component requires the attribute, and no other
+     * accepts it.
+     */
+    String after() default "";
 }

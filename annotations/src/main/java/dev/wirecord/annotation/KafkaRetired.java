@@ -7,19 +7,19 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a nested record that lists the tagged fields which the enclosing message or struct no longer has. Move a
- * component there unchanged instead of deleting it:
+ * Marks a nested record that lists the fields which the enclosing message or struct no longer has. Move a component
+ * there instead of deleting it, and give an untagged one its position with {@link KafkaField#after()}:
  *
  * <pre>{@code
  * @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
- * record Bill(@KafkaField(tag = 1) int tip) {
+ * record Bill(int cents, @KafkaField(tag = 1) int tip) {
  *     @KafkaRetired
- *     record Retired(@KafkaField(tag = 0) int discount) {}
+ *     record Retired(@KafkaField(after = "cents") String fax, @KafkaField(tag = 0) int discount) {}
  * }
  * }</pre>
  *
- * <p>The codec skips a retired tag and never writes it, and no other field can use it. The schema keeps the field,
- * because Kafka allows no gaps in tags and reads a known tag by its type.
+ * <p>The codec skips the value of a retired field. It never writes a retired tag, and writes the default of an untagged
+ * field. The schema keeps the field, so no other field can take its tag or position.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -120,7 +120,8 @@ final class CompanionWriter {
                 return ReleasedMembersEmitter.parseKeys(keys);
             }
         }
-        return struct.schema().isKeyed() ? List.of(IndexEmitter.keyOf(struct)) : List.of();
+        List<String> key = IndexEmitter.keyOf(struct);
+        return key.isEmpty() ? List.of() : List.of(key);
     }
 
     private boolean shouldWrite(ClassName name, TypeElement record) {

@@ -10,6 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class About {
 
+    /** The documentation of a retired field that keeps its position. Schemas contain it, so it must not change. */
+    public static final String RETIRED_UNTAGGED = "Retired: writers send its default, and readers skip it.";
+
     // The text becomes a string constant, which javac limits to 65,534 bytes.
     static final int MAX_BYTES = 65_000;
 
@@ -48,6 +51,11 @@ public final class About {
     public static String documentation(FieldSchema field) {
         int marker = Marker.indexIn(field.about());
         return marker < 0 ? field.about() : field.about().substring(0, marker).strip();
+    }
+
+    /** Returns whether the field is retired, and has a position although it has no record component. */
+    public static boolean isRetiredUntagged(FieldSchema field) {
+        return field.about().startsWith(RETIRED_UNTAGGED);
     }
 
     static LogicalType typeOf(FieldSchema field) {

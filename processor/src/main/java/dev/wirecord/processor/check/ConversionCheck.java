@@ -23,7 +23,7 @@ final class ConversionCheck implements MessageCheck {
             Versions around = Objects.requireNonNull(reached.of(struct));
             for (FieldDeclaration field : struct.fields()) {
                 Versions versions = reached.range(struct, field.versions());
-                if (field.tag().value() >= 0 || !versions.contains(around)) {
+                if (field.tag().value() >= 0 || field.after().written() || !versions.contains(around)) {
                     checkDefault(field, diagnostics);
                 }
                 if (field.type().conversion().logicalType().kind() == Kind.UNION) {
@@ -46,6 +46,9 @@ final class ConversionCheck implements MessageCheck {
     private static String defaultAdvice(FieldDeclaration field) {
         LogicalType type = field.type().conversion().logicalType();
         String optional = "Optional<" + KafkaTypes.named(field) + ">";
+        if (field.after().written() && type.kind() != Kind.ENUM) {
+            return "Move it back, because a retired field is written as its default";
+        }
         if (type.kind() != Kind.ENUM) {
             return "Declare it as " + optional + " or, if the field was released, keep it in all versions";
         }

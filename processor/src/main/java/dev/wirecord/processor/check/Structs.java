@@ -15,8 +15,13 @@ final class Structs {
 
     /** Every record of the message once, the message itself first. */
     static List<StructDeclaration> of(MessageDeclaration message) {
+        return of(message.body());
+    }
+
+    /** Returns a record and every record in it, each once. */
+    static List<StructDeclaration> of(StructDeclaration outermost) {
         Set<StructDeclaration> structs = new LinkedHashSet<>();
-        collect(message.body(), structs);
+        collect(outermost, structs);
         return new ArrayList<>(structs);
     }
 

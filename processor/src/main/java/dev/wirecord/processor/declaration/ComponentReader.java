@@ -71,6 +71,7 @@ final class ComponentReader {
                 annotation.flag("mapKey"),
                 use.wireType(),
                 use.entityType(),
+                annotation.text("after", null),
                 about,
                 context.isImported(Objects.requireNonNull(component.getEnclosingElement()))
                         ? null

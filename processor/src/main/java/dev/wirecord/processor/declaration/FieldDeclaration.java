@@ -24,6 +24,7 @@ import dev.wirecord.schema.EntityType;
  * @param mapKey whether it is part of the key
  * @param wireType the type that the Java type does not say
  * @param entityType what the value stands for
+ * @param after for a retired field, the untagged component before it; null where none was written
  * @param about the component's documentation
  * @param logicalType what the values mean; null if the field is from a schema file, whose {@code about} has the type
  */
@@ -43,5 +44,6 @@ public record FieldDeclaration(
         Located<Boolean> mapKey,
         Located<WireType> wireType,
         Located<EntityType> entityType,
+        Located<String> after,
         String about,
         LogicalType logicalType) {}

@@ -1,12 +1,15 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaRetired;
+import dev.wirecord.logical.About;
 import java.util.Comparator;
 import java.util.List;
+import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
-/** Reads the tagged fields that a record has moved to a nested {@code @KafkaRetired} record. */
+/** Reads the fields that a record has moved to a nested {@code @KafkaRetired} record. */
 final class RetiredReader {
 
     private final ReadContext context;
@@ -22,8 +25,13 @@ final class RetiredReader {
                 .filter(nested -> context.annotation(nested, KafkaRetired.class).isPresent())
                 .flatMap(nested -> nested.getRecordComponents().stream()
                         .map(component -> components.read(
-                                component, nested.getSimpleName() + "." + component.getSimpleName(), "Retired.")))
+                                component, nested.getSimpleName() + "." + component.getSimpleName(), about(component))))
                 .sorted(Comparator.comparing(field -> field.tag().value()))
                 .toList();
+    }
+
+    private String about(RecordComponentElement component) {
+        AnnotationReader field = context.annotation(RecordElements.fieldBehind(component), KafkaField.class);
+        return field.text("after", "").written() ? About.RETIRED_UNTAGGED : "Retired.";
     }
 }

@@ -5,7 +5,6 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 
 /**
@@ -45,9 +44,9 @@ public record StructDeclaration(
         return element != null && SealedReader.isSealedInterface(element);
     }
 
-    /** Returns the fields of the schema: all components but the one for unknown tagged fields, then the retired fields. */
+    /** Returns the fields of the schema in its order: the retired ones, and all components but {@code TaggedFields}. */
     public List<FieldDeclaration> fields() {
-        return Stream.concat(components.stream(), retired.stream())
+        return RetiredPositions.merge(this).stream()
                 .filter(component -> component.type().carrier() != Carrier.TAGGED_FIELDS)
                 .toList();
     }

@@ -151,6 +151,7 @@ final class SyntheticStructs {
                 implied(isKey, use),
                 use.wireType(),
                 use.entityType(),
+                implied(null, use),
                 about,
                 tag < 0 ? type.conversion().logicalType() : LogicalType.of(Kind.UNION_CASE));
     }

@@ -30,7 +30,9 @@ public enum LockProblem implements ProblemType {
     LOCK_TAG_LAYOUT(
             "%s is new, but its layout differs between the locked versions %s because of %s, and a released program that keeps unknown tags may write it in another version. %s."),
     LOCK_TAG_REUSED(
-            "%s has tag %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and give the new field the next unused tag."),
+            "%s has %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and give the new field the next unused tag."),
+    LOCK_RETIRED_DEFAULT(
+            "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back."),
     LOCK_JAVA_TYPE(
             "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`."),
     LOCK_RENAMED(
@@ -38,7 +40,7 @@ public enum LockProblem implements ProblemType {
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
     LOCK_TAG_RESTORED(
             Kind.NOTE,
-            "%s takes back its retired tag %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
+            "%s takes back its retired %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
     LOCK_TAG_DROPPED(
             Kind.NOTE,
             "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it%s."),

@@ -47,7 +47,11 @@ public enum TypeProblem implements ProblemType {
             Kind.NOTE,
             "%s has the adapter %s, but here the annotation of %s decides its bytes. Add %2$s to the `adapters` of %3$s, unless the field was released without it."),
     DEFAULT_MISSING("%s can be absent on the wire, but has no default: %s. %s."),
-    RETIRED_UNTAGGED("Only tagged fields can be retired, but %s %s. %s."),
+    RETIRED_UNTAGGED(
+            "%s %s, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = \"\"` if it was the first."),
+    RETIRED_POSITION("`after` cannot place %s: %s. %s."),
+    RETIRED_IN_SET(
+            "%s is retired in the elements of the set %s, so elements that differ only in it would be rejected as duplicates. Move it back."),
     MISPLACED_ANNOTATION("@%s applies only to %s. Move it there, or remove it.");
 
     private final Kind kind;

@@ -37,7 +37,10 @@ final class FixedSizeEmitter {
         boolean applies = message.schema().type() == MessageType.DATA
                 && !body.keepsTaggedFields()
                 && !body.isWide()
-                && body.fields().stream().allMatch(this::isFixed);
+                && body.fields().stream().allMatch(this::isFixed)
+                && spans.stream()
+                        .flatMap(span -> span.placedFields(body).stream())
+                        .noneMatch(FieldModel::isRetired);
         return applies ? List.of(method()) : List.of();
     }
 

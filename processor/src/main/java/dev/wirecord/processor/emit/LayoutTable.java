@@ -11,6 +11,7 @@ import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The table in a codec's Javadoc: each field's encoding in each version, in the words of Kafka's protocol guide. */
 final class LayoutTable {
@@ -42,7 +43,7 @@ final class LayoutTable {
     private void append(StructModel struct, StringBuilder text) {
         List<List<String>> columns = new ArrayList<>();
         List<String> names = new ArrayList<>(List.of("versions"));
-        struct.fields().forEach(field -> names.add(field.component()));
+        rows(struct).forEach(field -> names.add(field.component()));
         columns.add(names);
         for (VersionBranch.Group group : versions(struct)) {
             List<String> column = new ArrayList<>();
@@ -69,9 +70,14 @@ final class LayoutTable {
     }
 
     private List<String> cells(StructModel struct, int version) {
-        return struct.fields().stream()
-                .map(field -> cell(field, struct, version))
-                .toList();
+        return rows(struct).map(field -> cell(field, struct, version)).toList();
+    }
+
+    /** Returns the fields that the codec writes, which include the untagged retired ones. */
+    private static Stream<FieldModel> rows(StructModel struct) {
+        return struct.schemaFields().stream()
+                .filter(field -> !field.isRetired()
+                        || !field.schema().tagged().contains(field.schema().versions()));
     }
 
     private String cell(FieldModel field, StructModel owner, int version) {

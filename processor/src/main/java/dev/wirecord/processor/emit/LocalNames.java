@@ -14,6 +14,7 @@ final class LocalNames {
 
     private final Map<String, String> byComponent = new HashMap<>();
     private final Map<String, String> flags = new HashMap<>();
+    private final Map<Integer, String> counters = new HashMap<>();
     private final UniqueNames scope;
 
     LocalNames(StructModel struct) {
@@ -31,6 +32,11 @@ final class LocalNames {
     /** Allocates the variable for a component's constructor argument. */
     String argumentOf(String component) {
         return scope.claim(component + "Argument");
+    }
+
+    /** Returns the counter of a loop that skips elements, at a depth of nesting. */
+    String counter(int depth) {
+        return counters.computeIfAbsent(depth, any -> scope.claim("toSkip" + depth));
     }
 
     /** The variable that says whether a component has been read. */

@@ -52,8 +52,17 @@ final class ReadEmitter {
         FixedReadRun run = new FixedReadRun(span, struct, locals);
         Map<String, CodeBlock> arguments = new HashMap<>();
         body.forEach(
-                struct.fields(),
-                field -> arguments.put(field.component(), argument(field, struct, body, locals, run)),
+                span.placedFields(struct),
+                field -> {
+                    if (field.isRetired()) {
+                        run.end(body);
+                        RetiredEmitter retired = new RetiredEmitter(span, arrays);
+                        body.add(body.branch(version -> retired.skip(field, struct, version, locals))
+                                .toStatements());
+                    } else {
+                        arguments.put(field.component(), argument(field, struct, body, locals, run));
+                    }
+                },
                 () -> run.end(body));
         if (span.isFlexible(struct)) {
             new TaggedReadEmitter(this, struct, span, locals).emit(body, run, arguments);
@@ -191,18 +200,23 @@ final class ReadEmitter {
     }
 
     private CodeBlock encoded(FieldModel field, boolean compact, boolean nullable, MethodBody body) {
+        if (field.struct() == null) {
+            return scalars(field, compact, nullable);
+        }
+        return field.isArray() ? structs(field, Encodings.prefix(compact, nullable), body) : struct(field, body);
+    }
+
+    /** Returns an expression that reads a field without a struct. */
+    static CodeBlock scalars(FieldModel field, boolean compact, boolean nullable) {
         String prefix = Encodings.prefix(compact, nullable);
         if (field.isArray()) {
-            return field.struct() != null
-                    ? structs(field, prefix, body)
-                    : CodeBlock.of(
-                            "$T.read$L(in, in.read$LArrayLength())",
-                            RuntimeNames.ARRAY_READER,
-                            Encodings.elements(field, compact),
-                            prefix);
+            return CodeBlock.of(
+                    "$T.read$L(in, in.read$LArrayLength())",
+                    RuntimeNames.ARRAY_READER,
+                    Encodings.elements(field, compact),
+                    prefix);
         }
         return switch (field.carrier()) {
-            case STRUCT -> struct(field, body);
             case BYTE_BUFFER -> CodeBlock.of("in.readByteBuffer(in.read$LBytesLength())", prefix);
             case BYTE_ARRAY -> CodeBlock.of("in.readByteArray(in.read$LBytesLength())", prefix);
             case RECORDS -> CodeBlock.of("in.readRecords(in.read$LBytesLength())", prefix);
@@ -216,8 +230,7 @@ final class ReadEmitter {
 
     private CodeBlock structs(FieldModel field, String prefix, MethodBody body) {
         StructModel struct = field.struct();
-        CodeBlock length = CodeBlock.of("in.read$LArrayLength($L)", prefix, arrays.minimumSize(struct));
-        CodeBlock list = body.call(names.readArray(struct, span), "in", length);
+        CodeBlock list = body.call(names.readArray(struct, span), "in", arrays.readLength(struct, prefix));
         // Not null at this point, for tools that read @Nullable on what the method returns for other fields.
         boolean isForOthers = arrays.type(struct).isAnnotated()
                 && !field.javaType().isAnnotated()

@@ -60,10 +60,11 @@ final class StructArrays {
                 arrays(struct), ParameterizedTypeName.get(ClassName.get(List.class), struct.className()));
     }
 
-    /** The fewest bytes that an element takes. */
-    int minimumSize(StructModel struct) {
+    /** Returns the call that reads an array's length, and checks it against the fewest bytes that an element takes. */
+    CodeBlock readLength(StructModel struct, String prefix) {
         int version = span.versions().lowest();
-        return new MinimumSizes(message.schema(), version).ofElement(struct.schema(), span.flexible());
+        int minimum = new MinimumSizes(message.schema(), version).ofElement(struct.schema(), span.flexible());
+        return CodeBlock.of("in.read$LArrayLength($L)", prefix, minimum);
     }
 
     /** Emits the check that rejects more elements without bytes than a reader accepts. */
@@ -80,7 +81,7 @@ final class StructArrays {
     /** Returns whether the struct takes no bytes in a version. */
     private boolean isEmpty(StructModel struct, int version) {
         return !span.isFlexible(struct)
-                && struct.fields().stream()
+                && struct.schemaFields().stream()
                         .filter(field -> field.schema().isPositional(version))
                         .allMatch(field -> field.carrier() == Carrier.STRUCT
                                 && !field.schema().isNullable(version)

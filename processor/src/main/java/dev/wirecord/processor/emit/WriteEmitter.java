@@ -54,7 +54,7 @@ final class WriteEmitter {
         body.statement("$L", representable.call(struct, variable, body));
         accessors.convert(struct, body);
         FixedWriteRun run = new FixedWriteRun(span, struct, names);
-        body.forEach(struct.fields(), field -> field(field, struct, run, body), () -> run.end(body));
+        body.forEach(span.placedFields(struct), field -> field(field, struct, run, body), () -> run.end(body));
         if (span.isFlexible(struct)) {
             return new TaggedWriteEmitter(this, struct, variable).emit(body, run);
         }
@@ -63,7 +63,12 @@ final class WriteEmitter {
     }
 
     private void field(FieldModel field, StructModel struct, FixedWriteRun run, MethodBody body) {
-        if (!run.add(field) && span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
+        if (field.isRetired()) {
+            run.end(body);
+            RetiredEmitter retired = new RetiredEmitter(span, arrays);
+            body.add(body.branch(version -> retired.writeDefault(field, struct, version))
+                    .toStatements());
+        } else if (!run.add(field) && span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
             run.end(body);
             body.add(body.branch(version -> positional(field, struct, version, body))
                     .toStatements());
@@ -192,7 +197,7 @@ final class WriteEmitter {
     }
 
     /** A string that is null in some versions has one method for all: nulls elsewhere have been refused before. */
-    private static String scalar(FieldModel field, boolean compact) {
+    static String scalar(FieldModel field, boolean compact) {
         String type = Encodings.typeName(field.scalar());
         boolean nullable = !field.schema().nullable().isNone();
         return field.scalar().isFixedSize() ? type : Encodings.prefix(compact, nullable) + type;

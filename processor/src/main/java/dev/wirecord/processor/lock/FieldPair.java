@@ -40,7 +40,12 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
 
     /** Returns whether {@code field} is now retired and this field has a new tag, so that it may reuse the name. */
     private boolean replacesRetired(LockedField field, List<LockedField> all, StructDeclaration struct) {
-        return struct.retired().stream().anyMatch(retired -> retired.tag().value() == field.tag())
+        return now.hasTag()
+                && !now.facts().retired()
+                && struct.retired().stream()
+                        .anyMatch(retired -> field.hasTag()
+                                ? retired.tag().value() == field.tag()
+                                : retired.component().endsWith("." + declaration.component()))
                 && all.stream().noneMatch(other -> other.hasTag() && other.tag() == now.tag());
     }
 

@@ -45,9 +45,11 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
         return isSynthetic() && pair.declaration().mapKey().value();
     }
 
-    /** Returns whether a locked version can omit the field, so that its default affects the bytes or their meaning. */
+    /** Returns whether the field is retired or a locked version can omit it, so that its default affects the bytes or their meaning. */
     boolean usesDefault() {
-        return scope.omittable() || !pair.locked().positional().contains(scope.versions());
+        return scope.omittable()
+                || releasedFacts().retired()
+                || !pair.locked().positional().contains(scope.versions());
     }
 
     /** Returns the locked facts. A lock without them is assumed to match the declaration. */

@@ -27,11 +27,7 @@ final class JavaFactsCheck {
         checkName(site, locked.retired() && !now.retired());
         if (site.retired()) {
             if (now.retired() && !locked.retired() && !site.scope().retired()) {
-                note(
-                        site,
-                        site.scope().set() == null
-                                ? "is retired, so it is dropped from the values that have it"
-                                : "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates");
+                note(site, retirement(site));
             }
             // The codec skips the field, so its last live declaration is the one that matters if it is restored.
             return locked.withRetired(now.retired());
@@ -42,14 +38,25 @@ final class JavaFactsCheck {
         return locked.updatedTo(now);
     }
 
+    private static String retirement(FieldSite site) {
+        if (site.scope().set() != null) {
+            return "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates";
+        }
+        return site.pair().locked().positional().isNone()
+                ? "is retired, so it is dropped from the values that have it"
+                : "is retired, so it is written as its default, which released programs then read";
+    }
+
     private void checkName(FieldSite site, boolean wasRetired) {
         LockedField locked = site.pair().locked();
         String name = site.pair().now().name();
         boolean isRenamed = !locked.name().equals(name);
         if (wasRetired && isRenamed) {
-            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_REUSED, site.label(), locked.tag(), locked.name());
+            String place = locked.hasTag() ? "tag " + locked.tag() : "the position of " + locked.name();
+            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_REUSED, site.label(), place, locked.name());
         } else if (wasRetired) {
-            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), locked.tag());
+            String place = locked.hasTag() ? "tag " + locked.tag() : "position";
+            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), place);
         } else if (isRenamed && !site.isSynthetic()) {
             diagnostics.report(
                     site.anchor(), LockProblem.LOCK_RENAMED, "Field", locked.name(), name, "add a new field instead");

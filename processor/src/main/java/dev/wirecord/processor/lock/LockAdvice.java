@@ -21,10 +21,10 @@ record LockAdvice(Versions locked, Versions declared, boolean isEvent) {
                     ? "to retire its tag, move the component unchanged into a nested `@KafkaRetired record Retired(...) {}`"
                     : "the versions in which it is not tagged still need it";
         }
-        if (!hasDefault(field) && !field.meaning().names().isEmpty()) {
+        if (!field.hasValidDefault() && !field.meaning().names().isEmpty()) {
             return "to retire it, give it a `defaultValue` and write " + end(field) + raise();
         }
-        if (!hasDefault(field)) {
+        if (!field.hasValidDefault()) {
             return field.meaning().kind() == Kind.ENUM
                     ? "to retire it, make it an Optional with `absent = \"0\"` and " + end(field) + raise()
                     : "it has no default, so every version needs it";
@@ -47,7 +47,7 @@ record LockAdvice(Versions locked, Versions declared, boolean isEvent) {
         if (field.hasTag()) {
             return "to change " + subject + ", add a field with the next unused tag";
         }
-        if (!hasDefault(field) && !hasEnded(field, around)) {
+        if (!field.hasValidDefault() && !hasEnded(field, around)) {
             return "to change " + subject + ", keep it and add an Optional field with " + versions(next()) + raise();
         }
         return hasEnded(field, around)
@@ -101,19 +101,6 @@ record LockAdvice(Versions locked, Versions declared, boolean isEvent) {
     /** Advises on making the message flexible. */
     String becomeFlexible() {
         return "to make it flexible, write `flexible = \"" + next() + "\"`" + raise();
-    }
-
-    /** Returns whether the field has a Java value in versions without it. */
-    private static boolean hasDefault(LockedField field) {
-        LockedMeaning meaning = field.meaning();
-        if (field.isEmptyByDefault()
-                || !field.defaultText().isEmpty()
-                || !meaning.absent().isEmpty()) {
-            return true;
-        }
-        return meaning.kind() == Kind.ENUM
-                ? meaning.codes().containsKey(0)
-                : meaning.kind() != Kind.UNION && field.fields().stream().allMatch(LockAdvice::hasDefault);
     }
 
     private boolean hasEnded(LockedField field, Versions around) {

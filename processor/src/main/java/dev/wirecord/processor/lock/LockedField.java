@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.List;
@@ -83,6 +84,21 @@ record LockedField(
     /** Returns whether the default is null or an empty array, and so does not depend on members or codes. */
     boolean isEmptyByDefault() {
         return type.startsWith("[]") || defaultText.equals("null");
+    }
+
+    /** Returns whether the locked type accepts the default. The code of wrappers and adapters may still reject it. */
+    boolean hasValidDefault() {
+        if (isEmptyByDefault() || !meaning.absent().isEmpty()) {
+            return true;
+        }
+        if (meaning.kind() == Kind.ENUM) {
+            String code = defaultText.isEmpty() ? "0" : defaultText;
+            return meaning.codes().keySet().stream().map(String::valueOf).anyMatch(code::equals)
+                    || meaning.names().contains(defaultText.replace("\"", ""));
+        }
+        return meaning.kind() != Kind.UNION
+                && !meaning.kind().isJson()
+                && fields.stream().allMatch(LockedField::hasValidDefault);
     }
 
     LockedField with(LockedMeaning newMeaning, JavaFacts newFacts, List<LockedField> members) {

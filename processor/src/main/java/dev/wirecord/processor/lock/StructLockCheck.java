@@ -107,13 +107,18 @@ final class StructLockCheck {
         compareAttributes(site);
         JavaFacts facts = javaFacts.check(site);
         StructDeclaration struct = site.pair().declaration().struct();
-        return whole.with(
+        LockedField updated = whole.with(
                 site.retired() && locked.meaning().kind() != Kind.PLAIN
                         ? locked.meaning()
                         : locked.meaning()
                                 .updatedTo(whole.meaning(), site.versions().highest()),
                 facts,
                 struct == null ? List.of() : check(locked.fields(), whole.fields(), struct, site.members()));
+        // A retired component can have a plain type, whose default released programs must still accept.
+        if (facts.retired() && !whole.positional().isNone() && !updated.hasValidDefault()) {
+            diagnostics.report(site.anchor(), LockProblem.LOCK_RETIRED_DEFAULT, site.label(), LockText.line(locked));
+        }
+        return updated;
     }
 
     /** Reports a changed unit, absent value or code, and returns whether released values keep their meaning. */

@@ -62,6 +62,14 @@ public record VersionSpan(Versions versions, boolean flexible, Map<StructModel, 
         return reach.getOrDefault(struct, List.of());
     }
 
+    /** Returns the struct's fields and, between them, the retired ones that are untagged in a version of this span. */
+    public List<FieldModel> placedFields(StructModel struct) {
+        return struct.schemaFields().stream()
+                .filter(field ->
+                        !field.isRetired() || versionsOf(struct).stream().anyMatch(field.schema()::isPositional))
+                .toList();
+    }
+
     /** How methods for the struct's versions end their names: {@code Version3} or {@code Versions0To2}. */
     public String suffix(StructModel struct) {
         List<Integer> versions = versionsOf(struct);

@@ -59,6 +59,7 @@ final class FieldReader {
                 field.flag("mapKey"),
                 new Located<>(JavaTypes.wireType(scalar), type.anchor(), true),
                 entityType(field),
+                new Located<>(null, field.anchor(), false),
                 about(field),
                 null);
     }
@@ -87,6 +88,7 @@ final class FieldReader {
                 owner.located(false),
                 owner.located(WireType.INFERRED),
                 owner.located(EntityType.UNKNOWN),
+                new Located<>(null, owner.anchor(), false),
                 "Tagged fields that this record does not know.",
                 null);
     }

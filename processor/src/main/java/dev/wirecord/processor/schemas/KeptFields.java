@@ -31,6 +31,7 @@ final class KeptFields {
                 field.mapKey(),
                 field.wireType(),
                 field.entityType(),
+                field.after(),
                 field.about(),
                 field.logicalType());
     }
@@ -60,6 +61,7 @@ final class KeptFields {
                 new Located<>(false, anchor, false),
                 field.wireType(),
                 new Located<>(EntityType.UNKNOWN, anchor, false),
+                absent,
                 "Removed from the schema, and kept for programs of earlier releases.",
                 null);
     }

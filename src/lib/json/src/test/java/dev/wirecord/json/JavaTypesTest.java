@@ -108,6 +108,12 @@ class JavaTypesTest {
         record Retired(@KafkaField(tag = 0) int discount) {}
     }
 
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Contact(int id, int count) {
+        @KafkaRetired
+        record Retired(@KafkaField(after = "id") String fax) {}
+    }
+
     private static final TaggedFields UNKNOWN = TaggedFields.of(new TaggedField(9, ByteBuffer.wrap(new byte[] {1, 0})));
 
     @Test
@@ -214,6 +220,13 @@ class JavaTypesTest {
         assertConverts(Tip.class, new Tip(0, TaggedFields.EMPTY), "{}");
         assertEquals(json("{'cents':3}"), WirecordJson.of(Tip.class).toJson(new Tip(3, UNKNOWN), 0));
         assertEquals(new Tip(3, TaggedFields.EMPTY), read(Tip.class, "{'discount':50,'cents':3}"));
+    }
+
+    @Test
+    void writesTheDefaultOfAnUntaggedRetiredFieldAndDoesNotRequireIt() {
+        assertConverts(Contact.class, new Contact(7, 2), "{'id':7,'fax':'','count':2}");
+        assertEquals(new Contact(7, 2), read(Contact.class, "{'id':7,'fax':'5','count':2}"));
+        assertEquals(new Contact(7, 2), read(Contact.class, "{'id':7,'count':2}"));
     }
 
     private static <T> void assertConverts(Class<T> type, T value, String expected) {

@@ -1,5 +1,6 @@
 package dev.wirecord.testing;
 
+import dev.wirecord.logical.About;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.type.TaggedFields;
@@ -82,7 +83,9 @@ final class RecordAccess {
                 .filter(component -> component.getType() != TaggedFields.class)
                 .map(RecordComponent::getName)
                 .toList();
-        List<FieldSchema> fields = struct.fields();
+        List<FieldSchema> fields = struct.fields().stream()
+                .filter(field -> !About.isRetiredUntagged(field))
+                .toList();
         // Retired tags follow the fields that have a component.
         if (fields.size() < names.size() || !fields.stream().skip(names.size()).allMatch(FieldSchema::hasTag)) {
             return Map.of();

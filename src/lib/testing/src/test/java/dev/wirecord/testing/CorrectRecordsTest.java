@@ -197,6 +197,17 @@ class CorrectRecordsTest {
     }
 
     @KafkaMessage(type = DATA, versions = "0-1", flexible = "1+")
+    record Shortened(
+            int id,
+
+            @KafkaField(versions = "1+", ignorable = true) String note) {
+        @KafkaRetired
+        record Retired(
+                @KafkaField(after = "") Sku sku,
+                @KafkaField(after = "id") List<Part> parts) {}
+    }
+
+    @KafkaMessage(type = DATA, versions = "0-1", flexible = "1+")
     record Moved(
             @KafkaField(tag = 0, versions = "0+", tagged = "1+")
             Part part,
@@ -253,6 +264,7 @@ class CorrectRecordsTest {
                 Binary.class,
                 Adapted.class,
                 Tagged.class,
+                Shortened.class,
                 Moved.class,
                 Ignorable.class,
                 Normalized.class

@@ -1,6 +1,7 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.io.SerializedString;
+import dev.wirecord.logical.About;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
@@ -48,7 +49,8 @@ final class Member {
 
     private static MissingFields omission(MessageSchema message, int version, FieldSchema field) {
         if ((field.isNullByDefault() && field.isNullable(version))
-                || !LogicalType.of(field).absent().isEmpty()) {
+                || !LogicalType.of(field).absent().isEmpty()
+                || About.isRetiredUntagged(field)) {
             return MissingFields.OPTIONAL;
         }
         return field.versions().contains(message.versions()) ? MissingFields.DEFAULT : MissingFields.VERSIONED;

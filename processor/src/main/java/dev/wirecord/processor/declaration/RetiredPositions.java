@@ -1,0 +1,60 @@
+package dev.wirecord.processor.declaration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Resolves the {@code after} attributes of a record's retired fields. */
+public final class RetiredPositions {
+
+    private RetiredPositions() {}
+
+    /** Returns the components with each retired field at its position. Those without a valid one come last. */
+    static List<FieldDeclaration> merge(StructDeclaration struct) {
+        if (struct.retired().isEmpty()) {
+            return struct.components();
+        }
+        List<FieldDeclaration> fields = placed(struct);
+        struct.retired().stream().filter(field -> !fields.contains(field)).forEach(fields::add);
+        return fields;
+    }
+
+    /** Returns whether the {@code after} attributes lead from a retired field to a component or to the start. */
+    public static boolean isPlaced(FieldDeclaration retired, StructDeclaration struct) {
+        return placed(struct).contains(retired);
+    }
+
+    /** Returns the field that {@code after} names. A component wins over a retired field whose name it has reused. */
+    public static Optional<FieldDeclaration> predecessor(FieldDeclaration retired, StructDeclaration struct) {
+        String name = retired.after().value();
+        return Stream.concat(
+                        Stream.concat(struct.components().stream(), struct.retired().stream())
+                                .filter(field -> field.component().equals(name)),
+                        struct.retired().stream()
+                                .filter(field -> field.component().endsWith("." + name)))
+                .findFirst();
+    }
+
+    private static List<FieldDeclaration> placed(StructDeclaration struct) {
+        List<FieldDeclaration> fields = new ArrayList<>();
+        struct.retired().stream()
+                .filter(field -> "".equals(field.after().value()))
+                .forEach(field -> addWithFollowers(field, struct, fields));
+        struct.components().forEach(field -> addWithFollowers(field, struct, fields));
+        return fields;
+    }
+
+    private static void addWithFollowers(
+            FieldDeclaration field, StructDeclaration struct, List<FieldDeclaration> fields) {
+        fields.add(field);
+        for (FieldDeclaration retired : struct.retired()) {
+            if (retired.after().written()
+                    && predecessor(retired, struct)
+                            .filter(before -> before.component().equals(field.component()))
+                            .isPresent()) {
+                addWithFollowers(retired, struct, fields);
+            }
+        }
+    }
+}
