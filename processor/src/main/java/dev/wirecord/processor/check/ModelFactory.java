@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Turns a declaration in which no check found a problem into the model. */
 public final class ModelFactory {
@@ -34,13 +35,17 @@ public final class ModelFactory {
     /** Null where no message is known. */
     private final StructVersions reached;
 
-    private ModelFactory(StructVersions reached) {
+    private final boolean isData;
+
+    private ModelFactory(StructVersions reached, boolean isData) {
         this.reached = reached;
+        this.isData = isData;
     }
 
     /** The model of a message. */
     public static MessageModel message(MessageDeclaration message) {
-        StructModel body = new ModelFactory(new StructVersions(message)).structModel(message.body());
+        boolean isData = message.type().value() == MessageType.DATA;
+        StructModel body = new ModelFactory(new StructVersions(message), isData).structModel(message.body());
         MessageSchema schema = new MessageSchema(
                 body.schema().name(),
                 message.type().value(),
@@ -62,7 +67,7 @@ public final class ModelFactory {
 
     /** The model of a record that occurs in messages. */
     public static StructModel struct(StructDeclaration struct) {
-        return new ModelFactory(null).structModel(struct);
+        return new ModelFactory(null, /* isData= */ false).structModel(struct);
     }
 
     private StructModel structModel(StructDeclaration struct) {
@@ -107,8 +112,9 @@ public final class ModelFactory {
         FieldType single = struct == null ? scalar : struct.schema();
         FieldType type = KafkaTypes.isArray(field) ? new ArrayType(single) : single;
         Carrier element = field.type().carrier() == Carrier.LIST ? field.type().element() : KafkaTypes.carrier(field);
+        FieldSchema schema = schema(field, type, owner);
         return new FieldModel(
-                schema(field, type, owner),
+                schema,
                 field.component(),
                 field.type().name(),
                 field.type().conversion(),
@@ -116,7 +122,19 @@ public final class ModelFactory {
                 element,
                 struct,
                 owner.retired().contains(field),
+                isData && rejectsNull(field, schema) && hasEnded(schema, owner),
                 owner.isSealedEvent());
+    }
+
+    private static boolean rejectsNull(FieldDeclaration field, FieldSchema schema) {
+        return !field.type().name().isPrimitive()
+                && !field.type().conversion().isNullWhenEmpty()
+                && (field.type().isOptional() || (schema.nullable().isNone() && !schema.isNullByDefault()));
+    }
+
+    private boolean hasEnded(FieldSchema field, StructDeclaration owner) {
+        Versions around = Objects.requireNonNull(reached.of(owner));
+        return field.versions().intersects(around) && field.versions().highest() < around.highest();
     }
 
     private FieldSchema schema(FieldDeclaration field, FieldType type, StructDeclaration owner) {

@@ -46,8 +46,14 @@ final class Accessors {
     }
 
     /** Returns the component's value. */
-    static CodeBlock javaValue(String record, FieldModel field) {
-        return field.isSelf() ? CodeBlock.of("$N", record) : CodeBlock.of("$N.$N()", record, field.component());
+    CodeBlock javaValue(String record, FieldModel field) {
+        CodeBlock value =
+                field.isSelf() ? CodeBlock.of("$N", record) : CodeBlock.of("$N.$N()", record, field.component());
+        if (!field.isNullAsDefault()) {
+            return value;
+        }
+        CodeBlock orDefault = CodeBlock.of("value != null ? value : $L", defaultArgument(owner(field), field));
+        return call("orDefault", field, field.javaType(), field.javaType(), HelperMethods.returning(orDefault), value);
     }
 
     /** Returns the unknown tagged fields of a record that keeps them; the expression is never null. */
@@ -56,7 +62,7 @@ final class Accessors {
     }
 
     /** Returns the value that a write method encodes: the component, or the variable that {@link #convert} declared. */
-    static CodeBlock wireValue(String record, FieldModel field) {
+    CodeBlock wireValue(String record, FieldModel field) {
         return field.isConverted() ? CodeBlock.of("$N", wireVariable(record, field)) : javaValue(record, field);
     }
 

@@ -44,7 +44,7 @@ final class DefaultStructEmitter {
         List<CodeBlock> conditions = new ArrayList<>();
         conditions.add(CodeBlock.of("$N != null", parameter));
         for (FieldModel field : struct.fields()) {
-            conditions.add(accessors.isDefault(field, Accessors.javaValue(parameter, field)));
+            conditions.add(accessors.isDefault(field, accessors.javaValue(parameter, field)));
         }
         if (struct.keepsTaggedFields()) {
             conditions.add(CodeBlock.of("$L.isEmpty()", Accessors.taggedFields(parameter, struct.taggedFields())));

@@ -54,12 +54,12 @@ final class FixedSizeEmitter {
         body.fields().stream()
                 .filter(field -> !field.isPrimitive() && field.javaNullable().isNone())
                 .forEach(field -> code.addStatement(
-                        "requireNonNull($L, $S)", Accessors.javaValue("message", field), field.component()));
+                        "requireNonNull($L, $S)", accessors.javaValue("message", field), field.component()));
         code.addStatement("byte[] bytes = new byte[$L]", size());
         code.addStatement("$T.putShort(bytes, 0, (short) version)", RuntimeNames.BIG_ENDIAN);
         int at = Short.BYTES;
         for (FieldModel field : body.fields()) {
-            CodeBlock value = Accessors.javaValue("message", field);
+            CodeBlock value = accessors.javaValue("message", field);
             put(code, field.scalar(), at, field.isConverted() ? accessors.toWire(field, value) : value);
             at += field.scalar().size();
         }

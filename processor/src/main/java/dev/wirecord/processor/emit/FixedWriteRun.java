@@ -21,14 +21,16 @@ final class FixedWriteRun {
 
     private final VersionSpan span;
     private final StructModel struct;
+    private final Accessors accessors;
     private final String variable;
     private final int shortest;
     private final List<FieldModel> fields = new ArrayList<>();
     private int size;
 
-    FixedWriteRun(VersionSpan span, StructModel struct, MethodNames names) {
+    FixedWriteRun(VersionSpan span, StructModel struct, MethodNames names, Accessors accessors) {
         this.span = span;
         this.struct = struct;
+        this.accessors = accessors;
         this.variable = names.variable(struct);
         this.shortest = names.isMessage(struct) ? NEVER : SHORTEST;
     }
@@ -68,7 +70,7 @@ final class FixedWriteRun {
                     "at = out.$L$L(at, $L)",
                     verb(isRun),
                     Encodings.typeName(field.scalar()),
-                    Accessors.wireValue(variable, field));
+                    accessors.wireValue(variable, field));
         }
         fields.clear();
         size = 0;

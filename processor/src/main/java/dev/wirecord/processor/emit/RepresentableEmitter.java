@@ -69,7 +69,7 @@ final class RepresentableEmitter {
             body.end();
         }
         body.forEach(struct.fields(), field -> {
-            CodeBlock value = Accessors.javaValue(parameter, field);
+            CodeBlock value = accessors.javaValue(parameter, field);
             if (!isUsed(field)) {
                 refuseNull(field, value, body);
             }
@@ -111,10 +111,10 @@ final class RepresentableEmitter {
         return isObject && !field.isConverted() && field.schema().nullable().isNone();
     }
 
-    private static void refuseUsedNulls(StructModel struct, String parameter, MethodBody body) {
+    private void refuseUsedNulls(StructModel struct, String parameter, MethodBody body) {
         List<FieldModel> used =
                 struct.fields().stream().filter(RepresentableEmitter::isUsed).toList();
-        body.forEach(used, field -> refuseNull(field, Accessors.javaValue(parameter, field), body));
+        body.forEach(used, field -> refuseNull(field, accessors.javaValue(parameter, field), body));
     }
 
     /**
@@ -127,7 +127,7 @@ final class RepresentableEmitter {
                 .toList();
         body.forEach(dropped, field -> {
             CodeBlock isDropped = CodeBlock.of(
-                    "out.refusesDrops() && $L", accessors.isGiven(field, Accessors.javaValue(parameter, field)));
+                    "out.refusesDrops() && $L", accessors.isGiven(field, accessors.javaValue(parameter, field)));
             refuse(
                     body,
                     version -> field.schema().isPresent(version) ? CodeBlock.of("") : isDropped,

@@ -15,11 +15,13 @@ import java.util.List;
 final class TaggedWriteEmitter {
 
     private final WriteEmitter values;
+    private final Accessors accessors;
     private final StructModel struct;
     private final String variable;
 
-    TaggedWriteEmitter(WriteEmitter values, StructModel struct, String variable) {
+    TaggedWriteEmitter(WriteEmitter values, Accessors accessors, StructModel struct, String variable) {
         this.values = values;
+        this.accessors = accessors;
         this.struct = struct;
         this.variable = variable;
     }
@@ -78,7 +80,7 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock value(FieldModel field) {
-        return Accessors.wireValue(variable, field);
+        return accessors.wireValue(variable, field);
     }
 
     /** In which versions the field can be written, and when it is. */

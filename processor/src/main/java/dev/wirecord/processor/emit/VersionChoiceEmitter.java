@@ -85,7 +85,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                 new MethodBody(new MethodBody.VersionTakers(), versions, struct, SplitMethod.Result.CANDIDATE);
         body.forEach(struct.fields(), field -> {
             Versions present = field.schema().versions();
-            CodeBlock isNull = CodeBlock.of("$L == null", Accessors.javaValue("value", field));
+            CodeBlock isNull = CodeBlock.of("$L == null", accessors.javaValue("value", field));
             reject(body, version -> version < present.lowest() ? isLost(field) : NONE, present.lowest());
             reject(body, version -> version > present.highest() ? isLost(field) : NONE, NO_VERSION);
             reject(
@@ -111,7 +111,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                                 ? OptionalInt.of(present.highest() + 1)
                                 : OptionalInt.empty();
                 CodeBlock check = new NestedStructs(this, accessors, locals, end)
-                        .check(field, Accessors.javaValue("value", field));
+                        .check(field, accessors.javaValue("value", field));
                 body.add(body.branch(version -> hasNestedCheck(field, version) ? check : NONE)
                         .toStatements());
             }
@@ -130,7 +130,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
     /** Returns the condition that a version without the field loses its value. */
     private CodeBlock isLost(FieldModel field) {
         FieldSchema schema = field.schema();
-        CodeBlock value = Accessors.javaValue("value", field);
+        CodeBlock value = accessors.javaValue("value", field);
         return schema.ignorable()
                 ? CodeBlock.of("$L$W&& $L", isInReference(schema.versions()), accessors.isGiven(field, value))
                 : accessors.isSet(field, value);

@@ -53,10 +53,10 @@ final class WriteEmitter {
         String variable = names.variable(struct);
         body.statement("$L", representable.call(struct, variable, body));
         accessors.convert(struct, body);
-        FixedWriteRun run = new FixedWriteRun(span, struct, names);
+        FixedWriteRun run = new FixedWriteRun(span, struct, names, accessors);
         body.forEach(span.placedFields(struct), field -> field(field, struct, run, body), () -> run.end(body));
         if (span.isFlexible(struct)) {
-            return new TaggedWriteEmitter(this, struct, variable).emit(body, run);
+            return new TaggedWriteEmitter(this, accessors, struct, variable).emit(body, run);
         }
         run.end(body);
         return AT;
@@ -132,7 +132,7 @@ final class WriteEmitter {
         if (!field.schema().isPositional(version)) {
             return CodeBlock.of("");
         }
-        CodeBlock value = Accessors.wireValue(names.variable(owner), field);
+        CodeBlock value = accessors.wireValue(names.variable(owner), field);
         if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
             return nullableStruct("putStructMarker", field, value, body);
         }

@@ -19,6 +19,7 @@ import dev.wirecord.schema.Versions;
  * @param element for a list the kind of its elements' type, and otherwise the same as {@code carrier}
  * @param struct the struct that is the field's type or element type, or null
  * @param isRetired whether only the schema still has the field
+ * @param isNullAsDefault whether a null component is written as the default, because the field has ended
  * @param isSelf whether the value is the struct's own Java object, as for the only field of a sealed event
  */
 public record FieldModel(
@@ -30,6 +31,7 @@ public record FieldModel(
         Carrier element,
         StructModel struct,
         boolean isRetired,
+        boolean isNullAsDefault,
         boolean isSelf) {
 
     /** The type of the value, or of the elements of an array. Null for structs. */

@@ -31,6 +31,7 @@ class VersionSpanTest {
                 Carrier.STRUCT,
                 struct,
                 false,
+                false,
                 false);
     }
 
