@@ -41,11 +41,11 @@ class LockTest {
         assertEquals("", workspace.compile(sources));
     }
 
-    /** The lock without its comments and its format line. */
+    /** The lock without its comments, its format line and its hash lines. */
     private String locked() {
         return Folders.text(lock)
                 .lines()
-                .filter(line -> !line.startsWith("#") && !line.equals("format 2"))
+                .filter(line -> !line.startsWith("#") && !line.equals("format 3") && !line.startsWith("  hash "))
                 .collect(Collectors.joining("\n"))
                 .strip();
     }
@@ -145,10 +145,14 @@ class LockTest {
         compile(quota(unstable, "int size, @KafkaField(versions = \"1+\") int name"));
         String first = """
                 org.example.QuotaRequest: request 900, versions 0, flexible none
-                  Size int32 0+""";
-        assertEquals(first, locked());
-        compile(quota(unstable, "@KafkaField(versions = \"1+\") String name, int size"));
-        assertEquals(first, locked());
+                  Size int32 0+
+
+                org.example.QuotaRequest: request 900, draft 1, flexible 1+
+                """;
+        assertEquals(first + "  Size int32 1+\n  Name int32 1+", locked());
+        String log = workspace.compile(quota(unstable, "@KafkaField(versions = \"1+\") String name, int size"));
+        assertTrue(log.contains("Note: [LockDraftChanged]") && !log.contains("error"), log);
+        assertEquals(first + "  Name string 1+\n  Size int32 1+", locked());
         compile(quota("versions = \"0-1\", flexible = \"1+\"", "@KafkaField(versions = \"1+\") String name, int size"));
         assertEquals("""
                 org.example.QuotaRequest: request 900, versions 0-1, flexible 1+
@@ -159,7 +163,7 @@ class LockTest {
     @Test
     void aMessageWhoseOnlyVersionIsUnstableIsNotLocked() {
         compile(quota("versions = \"0\", latestVersionUnstable = true", "int size"));
-        assertFalse(Files.exists(lock));
+        assertEquals("org.example.QuotaRequest: request 900, draft 0, flexible none\n  Size int32 0+", locked());
     }
 
     @Test
@@ -262,7 +266,7 @@ class LockTest {
         compile(quota("versions = \"0\"", "int size"));
         Files.writeString(lock, Files.readString(lock) + "  Size int64 0+\n");
         String log = workspace.compile(quota("versions = \"0\"", "int size"));
-        assertTrue(log.contains("[LockTwice] Line 6 of wire.lock locks Size a second time"), log);
+        assertTrue(log.contains("[LockTwice] Line 7 of wire.lock locks Size a second time"), log);
     }
 
     @Test

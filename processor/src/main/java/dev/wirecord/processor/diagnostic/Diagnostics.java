@@ -42,6 +42,11 @@ public final class Diagnostics {
         other.found.stream().filter(one -> one.kind() == Kind.ERROR).forEach(found::add);
     }
 
+    /** Returns whether everything that another collection has was reported here too. */
+    public boolean containsAll(Diagnostics other) {
+        return found.containsAll(other.found);
+    }
+
     /** Whether no error was reported. */
     public boolean isClean() {
         return found.stream().noneMatch(one -> one.kind() == Kind.ERROR);

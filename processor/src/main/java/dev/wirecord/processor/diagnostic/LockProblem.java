@@ -50,7 +50,14 @@ public enum LockProblem implements ProblemType {
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
             "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),
-    LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 and 2. Upgrade Wirecord."),
+    LOCK_DRAFT_CHANGED(
+            Kind.NOTE,
+            "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in its old layout, and may misread it. If any are deployed, upgrade them before this version is written, and discard the values that were stored in it."),
+    LOCK_CONFLICT(
+            "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other branch's edits are then checked against it."),
+    LOCK_MERGED(
+            "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. If you changed the fields by hand and no release has the old layout, delete the hash line."),
+    LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 3. Upgrade Wirecord."),
     LOCK_UNREADABLE(
             "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(

@@ -34,11 +34,11 @@ final class FieldParser {
     private static final Pattern NAME = Pattern.compile("( +)\"([\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)\"");
 
     private final LockLines lines;
-    private final boolean hasFacts;
+    private final int format;
 
-    FieldParser(LockLines lines, boolean hasFacts) {
+    FieldParser(LockLines lines, int format) {
         this.lines = lines;
-        this.hasFacts = hasFacts;
+        this.format = format;
     }
 
     /** Parses the fields that have this indentation, with their codes and members. */
@@ -100,7 +100,7 @@ final class FieldParser {
                         .skip(1)
                         .toList(),
                 parts.group("keeps") != null);
-        if (hasFacts) {
+        if (format >= 2) {
             return facts;
         }
         // Without this, a merge that loses the format line would silently discard the facts.

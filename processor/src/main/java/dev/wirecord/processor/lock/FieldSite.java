@@ -54,7 +54,7 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
 
     /** Returns the locked facts. A lock without them is assumed to match the declaration. */
     JavaFacts releasedFacts() {
-        return (scope.hasFacts() ? pair.locked() : pair.now()).facts();
+        return (scope.format() >= 2 ? pair.locked() : pair.now()).facts();
     }
 
     /** Returns the scope of the field's struct. */
@@ -68,7 +68,7 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
                 usesDefault() && !pair.locked().isEmptyByDefault(),
                 pair.declaration().struct().synthetic() ? this : null,
                 facts.container() == JavaFacts.Container.SET ? this : scope.set(),
-                scope.hasFacts(),
+                scope.format(),
                 opaque || facts.keepsTags(),
                 opaque);
     }

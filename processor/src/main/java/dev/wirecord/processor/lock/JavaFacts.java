@@ -47,6 +47,11 @@ record JavaFacts(boolean retired, Container container, Kind kind, List<String> a
         return new JavaFacts(now.retired, now.container, now.kind, now.adapters, keepsTags || now.keepsTags);
     }
 
+    /** Returns only the facts that a lock format has. */
+    JavaFacts inFormat(int format) {
+        return format == 1 ? NONE : this;
+    }
+
     JavaFacts withRetired(boolean isRetired) {
         return new JavaFacts(isRetired, container, kind, adapters, keepsTags);
     }

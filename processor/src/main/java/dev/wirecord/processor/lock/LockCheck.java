@@ -37,6 +37,29 @@ final class LockCheck {
         return compare(locked, now, declaration, classExists, diagnostics);
     }
 
+    /** Prints a note for an edit of a draft that would be reported if the draft were locked. */
+    static void checkDraft(
+            LockedMessage draft,
+            LockedMessage now,
+            MessageDeclaration declaration,
+            Predicate<String> classExists,
+            Diagnostics diagnostics) {
+        Versions versions = draft.versions().intersect(now.versions());
+        if (versions.isNone()) {
+            return;
+        }
+        Diagnostics differences = new Diagnostics();
+        check(LockedLayouts.clipped(draft, versions), now, declaration, classExists, differences);
+        // An edit that also concerns the locked versions already has its own diagnostic.
+        if (diagnostics.isClean() && !diagnostics.containsAll(differences)) {
+            diagnostics.report(
+                    declaration.body().anchor(),
+                    LockProblem.LOCK_DRAFT_CHANGED,
+                    versions,
+                    declaration.body().className().simpleName());
+        }
+    }
+
     private static String annotation(LockedMessage message) {
         return message.isEvent() ? "@KafkaEvent" : "@KafkaMessage";
     }
@@ -81,7 +104,7 @@ final class LockCheck {
             SourceAnchor anchor = declaration.flexible().anchor();
             changed("flexible range", locked.flexible(), now.flexible(), remedy, anchor, diagnostics);
         }
-        boolean keepsTags = (locked.hasFacts() ? locked : now).keepsTags();
+        boolean keepsTags = (locked.format() >= 2 ? locked : now).keepsTags();
         List<LockedField> fields = new StructLockCheck(versions, before, advice, classExists, diagnostics)
                 .check(locked.fields(), now.fields(), declaration.body(), StructScope.of(locked, keepsTags));
         return new LockedMessage(
@@ -89,7 +112,7 @@ final class LockCheck {
                 now.api(),
                 now.versions(),
                 now.flexible(),
-                now.hasFacts(),
+                now.format(),
                 keepsTags || now.keepsTags(),
                 fields);
     }

@@ -9,74 +9,104 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the formats 1 and 2 of the text that {@link LockText} prints. */
+/** Parses all formats of the text that {@link LockText} prints. */
 final class LockParser {
 
     private static final Pattern FORMAT = Pattern.compile("format ([1-9][0-9]{0,8})");
 
-    private static final Pattern MESSAGE = Pattern.compile("([^\\s:]+): ([a-z-]+(?: (-?[0-9]+))?), versions (" + RANGE
-            + "), flexible (" + RANGE + ")" + "(?:(?<old>, format 1)|(?<keeps>, keeps-tags))?");
+    private static final Pattern MESSAGE = Pattern.compile(
+            "(?<record>[^\\s:]+): (?<api>[a-z-]+(?: (?<key>-?[0-9]+))?), (?:versions|(?<draft>draft)) (?<versions>"
+                    + RANGE + "), flexible (?<flexible>" + RANGE
+                    + ")(?:, format (?<format>[12]))?(?<keeps>, keeps-tags)?");
+
+    private static final Pattern HASH = Pattern.compile(" {2}hash ([0-9a-f]{8})-([0-9a-f]{8})");
+
+    private static final Pattern CONFLICT_MARKER = Pattern.compile("(<{7,}|={7,}|>{7,}|\\|{7,})( .*)?");
 
     private final LockLines lines;
-    private boolean isFormat2;
+    private final SortedMap<String, LockedMessage> blocks = new TreeMap<>();
+    private final SortedMap<String, LockedMessage> drafts = new TreeMap<>();
+    private int format = 1;
+    private boolean hasStaleHashes;
 
-    private LockParser(LockLines lines) {
-        this.lines = lines;
+    private LockParser(String text) {
+        this.lines = new LockLines(text);
     }
 
-    /** The messages of a lock, by the class names of their records. */
-    static SortedMap<String, LockedMessage> parse(String text) throws LockFault {
-        LockLines lines = new LockLines(text);
-        LockParser parser = new LockParser(lines);
-        TreeMap<String, LockedMessage> messages = new TreeMap<>();
+    static LockFile parse(String text) throws LockFault {
+        // First, because the lines before a marker are an incomplete block.
+        for (LockLines all = new LockLines(text); all.hasCurrent(); all.advance()) {
+            if (CONFLICT_MARKER.matcher(all.current()).matches()) {
+                throw all.fault(LockProblem.LOCK_CONFLICT, "");
+            }
+        }
+        return new LockParser(text).file();
+    }
+
+    private LockFile file() throws LockFault {
         while (lines.hasCurrent()) {
             String line = lines.current();
             if (line.isBlank() || line.startsWith("#")) {
                 lines.advance();
-            } else if (messages.isEmpty() && FORMAT.matcher(line).matches()) {
-                parser.format(line.substring("format ".length()));
+            } else if (blocks.isEmpty()
+                    && drafts.isEmpty()
+                    && FORMAT.matcher(line).matches()) {
+                format(line.substring("format ".length()));
             } else {
-                int start = lines.lineNumber();
-                LockedMessage message = parser.message(line);
-                if (messages.put(message.record(), message) != null) {
-                    throw new LockFault(LockProblem.LOCK_TWICE, start, message.record());
-                }
+                block();
             }
         }
-        return messages;
+        return new LockFile(blocks, drafts, hasStaleHashes);
     }
 
     private void format(String number) throws LockFault {
-        if (lines.number(number) > 2) {
+        format = lines.number(number);
+        if (format > LockFile.FORMAT) {
             throw lines.fault(LockProblem.LOCK_FORMAT, number);
         }
-        isFormat2 = number.equals("2");
         lines.advance();
     }
 
-    private LockedMessage message(String line) throws LockFault {
-        Matcher parts = MESSAGE.matcher(line);
+    private void block() throws LockFault {
+        int start = lines.lineNumber();
+        Matcher parts = MESSAGE.matcher(lines.current());
         if (!parts.matches()) {
             throw lines.unreadable();
         }
-        if (parts.group(3) != null) {
-            lines.number(parts.group(3));
+        if (parts.group("key") != null) {
+            lines.number(parts.group("key"));
         }
-        Versions versions = lines.range(parts.group(4));
-        Versions flexible = lines.range(parts.group(5));
-        boolean hasFacts = isFormat2 && parts.group("old") == null;
+        Versions versions = lines.range(parts.group("versions"));
+        Versions flexible = lines.range(parts.group("flexible"));
+        int own = parts.group("format") == null ? format : Math.min(format, lines.number(parts.group("format")));
         boolean keepsTags = parts.group("keeps") != null;
-        if (keepsTags && !hasFacts) {
+        boolean isDraft = parts.group("draft") != null;
+        if ((keepsTags && own < 2) || (isDraft && own < 3)) {
             throw lines.unreadable();
         }
         lines.advance();
-        return new LockedMessage(
-                parts.group(1),
-                parts.group(2),
+        Matcher hash = HASH.matcher(lines.current());
+        boolean hasHash = format >= 3 && hash.matches();
+        if (hasHash) {
+            lines.advance();
+        }
+        LockedMessage block = new LockedMessage(
+                parts.group("record"),
+                parts.group("api"),
                 versions,
                 flexible,
-                hasFacts,
+                own,
                 keepsTags,
-                new FieldParser(lines, hasFacts).fields(2));
+                new FieldParser(lines, own).fields(2));
+        if ((isDraft ? drafts : blocks).put(block.record(), block) != null) {
+            throw new LockFault(LockProblem.LOCK_TWICE, start, block.record());
+        }
+        if (format >= 3) {
+            BlockHash expected = BlockHash.of(block);
+            if (hasHash && !expected.layout().equals(hash.group(1))) {
+                throw new LockFault(LockProblem.LOCK_MERGED, start + 1, block.record());
+            }
+            hasStaleHashes |= !hasHash || !expected.text().equals(hash.group(2));
+        }
     }
 }

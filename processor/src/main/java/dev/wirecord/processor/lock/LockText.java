@@ -1,18 +1,21 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock as people review it: a block for each message, in it a line for each field, and the fields of a struct
- * indented below it. An edit of one field is a diff of one line.
+ * indented below it. An edit of one field changes its line and the hash line.
  *
  * <pre>
- * format 2
- *
+ * format 3
  *
  * org.example.QuotaRequest: request 900, versions 0-4, flexible 3+
+ *   hash 5d41402a-7d793037
  *   TimeoutMs int32 0+ default 1000
  *   Entries []struct 1+ nullable 2+
  *     Key string 0+
@@ -25,23 +28,42 @@ final class LockText {
 
     private static final String HEAD = """
             # The layout of every locked message version. Commit this file; editing it changes what stored bytes mean.
-            format 2
+            format 3
             """;
 
     private LockText() {}
 
-    /** The text of a lock; {@link LockParser} reads it back. */
-    static String print(Collection<LockedMessage> messages) {
+    /** Prints a lock, in which a draft follows the block of its message. */
+    static String print(Map<String, LockedMessage> blocks, Map<String, LockedMessage> drafts) {
         StringBuilder text = new StringBuilder(HEAD);
-        for (LockedMessage message : messages) {
-            text.append('\n').append(message.record()).append(": ").append(message.api());
-            text.append(", versions ").append(message.versions());
-            text.append(", flexible ").append(message.flexible());
-            text.append(message.hasFacts() ? "" : ", format 1");
-            text.append(message.keepsTags() ? ", keeps-tags" : "").append('\n');
-            print(message.fields(), message.hasFacts(), "  ", text);
+        SortedSet<String> records = new TreeSet<>(blocks.keySet());
+        records.addAll(drafts.keySet());
+        for (String record : records) {
+            print(blocks.get(record), "versions", text);
+            print(drafts.get(record), "draft", text);
         }
         return text.toString();
+    }
+
+    private static void print(@Nullable LockedMessage block, String keyword, StringBuilder text) {
+        if (block != null) {
+            text.append('\n').append(header(block, keyword));
+            text.append("  ").append(BlockHash.of(block)).append('\n');
+            print(block.fields(), block.format() >= 2, "  ", text);
+        }
+    }
+
+    /** Prints the input of a block's hash. */
+    static String withoutHash(LockedMessage block) {
+        StringBuilder text = new StringBuilder(header(block, ""));
+        print(block.fields(), block.format() >= 2, "  ", text);
+        return text.toString();
+    }
+
+    private static String header(LockedMessage block, String keyword) {
+        return block.record() + ": " + block.api() + ", " + keyword + " " + block.versions() + ", flexible "
+                + block.flexible() + (block.format() < LockFile.FORMAT ? ", format " + block.format() : "")
+                + (block.keepsTags() ? ", keeps-tags" : "") + "\n";
     }
 
     private static void print(List<LockedField> fields, boolean hasFacts, String indent, StringBuilder text) {

@@ -106,10 +106,10 @@ record LockedField(
                 name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, newFacts, members);
     }
 
-    /** Returns the fields as lock format 1 has them. */
-    static List<LockedField> withoutFacts(List<LockedField> fields) {
+    /** Returns the fields with only the facts that a lock format has. */
+    static List<LockedField> inFormat(List<LockedField> fields, int format) {
         return fields.stream()
-                .map(field -> field.with(field.meaning, JavaFacts.NONE, withoutFacts(field.fields)))
+                .map(field -> field.with(field.meaning, field.facts.inFormat(format), inFormat(field.fields, format)))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ final class LockedLayouts {
                 api(schema),
                 schema.versions(),
                 schema.flexible(),
-                /* hasFacts= */ true,
+                LockFile.FORMAT,
                 message.body().keepsTaggedFields(),
                 fields(message.body(), schema.flexible(), /* inSet= */ false, List.of()));
     }
@@ -56,7 +56,7 @@ final class LockedLayouts {
                 message.api(),
                 versions,
                 flexible,
-                message.hasFacts(),
+                message.format(),
                 message.keepsTags(),
                 LockedField.within(message.fields(), versions));
     }

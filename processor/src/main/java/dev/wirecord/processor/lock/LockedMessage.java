@@ -12,7 +12,7 @@ import java.util.List;
  * @param api the kind of message, and its API key where it has one
  * @param versions the versions that are locked
  * @param flexible those of them, and of all to come, that are flexible
- * @param hasFacts whether the block has {@link JavaFacts}; one of format 1 gets them when its record is next compiled
+ * @param format the format whose {@link JavaFacts} the block has; it gets the others when its record is next compiled
  * @param keepsTags whether a release has kept the unknown tags of the message's body
  * @param fields its fields
  */
@@ -21,7 +21,7 @@ record LockedMessage(
         String api,
         Versions versions,
         Versions flexible,
-        boolean hasFacts,
+        int format,
         boolean keepsTags,
         List<LockedField> fields) {
 
@@ -41,9 +41,20 @@ record LockedMessage(
         return isEvent() != other.isEvent() && (isEvent() ? other : this).api.equals(MessageType.DATA.kafkaName());
     }
 
-    /** Returns the block as lock format 1 has it. */
-    LockedMessage withoutFacts() {
-        return new LockedMessage(record, api, versions, flexible, false, false, LockedField.withoutFacts(fields));
+    /** Returns the block without the facts that an earlier format lacks. */
+    LockedMessage inFormat(int earlier) {
+        return new LockedMessage(
+                record,
+                api,
+                versions,
+                flexible,
+                earlier,
+                keepsTags && earlier >= 2,
+                LockedField.inFormat(fields, earlier));
+    }
+
+    LockedMessage withRecord(String name) {
+        return new LockedMessage(name, api, versions, flexible, format, keepsTags, fields);
     }
 
     /** Returns whether the message has this block's key. The keys of log records are scoped by package. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param omittable whether it can be omitted on the wire, so that the defaults of its fields replace it
  * @param holder for a synthetic struct, the field that contains it
  * @param set the nearest field that is locked as a set, if the struct is in one of its elements
- * @param hasFacts whether the lock has {@link JavaFacts} for the message
+ * @param format the format of the message's block
  * @param keepsTags whether a release may keep a new tag of this struct, and write it in another version
  * @param opaque whether the struct is inside a tagged field that a release may keep without knowing it
  */
@@ -23,12 +23,12 @@ record StructScope(
         boolean omittable,
         @Nullable FieldSite holder,
         @Nullable FieldSite set,
-        boolean hasFacts,
+        int format,
         boolean keepsTags,
         boolean opaque) {
 
     static StructScope of(LockedMessage message, boolean keepsTags) {
         return new StructScope(
-                message.record(), message.versions(), false, false, null, null, message.hasFacts(), keepsTags, false);
+                message.record(), message.versions(), false, false, null, null, message.format(), keepsTags, false);
     }
 }

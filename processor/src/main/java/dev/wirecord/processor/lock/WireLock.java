@@ -26,8 +26,10 @@ public final class WireLock {
     private final String file;
     private final SourceAnchor anchor;
     private final Diagnostics diagnostics;
+    private final LockFile stored;
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
+    private final TreeMap<String, LockedMessage> drafts;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -38,8 +40,10 @@ public final class WireLock {
         this.file = file;
         this.anchor = anchor;
         this.diagnostics = diagnostics;
-        this.locked = read();
+        this.stored = read();
+        this.locked = stored.blocks();
         this.updated = new TreeMap<>(locked);
+        this.drafts = new TreeMap<>(stored.drafts());
     }
 
     /** The records whose messages are locked. */
@@ -53,33 +57,51 @@ public final class WireLock {
      * @param keepsBlock whether the named record is still a message that needs its own block
      */
     public void followKey(MessageModel message, Predicate<String> keepsBlock) {
+        followKey(updated, message, keepsBlock);
+        followKey(drafts, message, keepsBlock);
+        drafts.computeIfPresent(
+                message.body().className().canonicalName(), (record, draft) -> draft.withRecord(record));
+    }
+
+    private static void followKey(
+            Map<String, LockedMessage> blocks, MessageModel message, Predicate<String> keepsBlock) {
         String record = message.body().className().canonicalName();
-        if (!updated.containsKey(record)) {
-            updated.entrySet().stream()
+        if (!blocks.containsKey(record)) {
+            blocks.entrySet().stream()
                     .filter(block -> block.getValue().hasKeyOf(message) && !keepsBlock.test(block.getKey()))
                     .map(Map.Entry::getKey)
                     .findFirst()
-                    .ifPresent(previous -> updated.put(record, updated.remove(previous)));
+                    .ifPresent(previous -> blocks.put(record, blocks.remove(previous)));
         }
     }
 
     /**
-     * Compares a message with the lock, and adds its new stable versions.
+     * Compares a message with the lock, and adds its new stable versions and its draft.
      *
      * @param highestStable the last version to add; higher versions that are already locked stay locked
      * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
      */
     public void add(
             MessageModel message, MessageDeclaration declaration, int highestStable, Predicate<String> classExists) {
-        LockedMessage now = LockedLayouts.of(message);
-        LockedMessage before = updated.get(now.record());
-        if (before != null) {
-            now = LockCheck.check(before, now, declaration, classExists, diagnostics);
-        }
+        LockedMessage declared = LockedLayouts.of(message);
+        LockedMessage before = updated.get(declared.record());
+        LockedMessage now =
+                before == null ? declared : LockCheck.check(before, declared, declaration, classExists, diagnostics);
         int highest = Math.max(highestStable, highestLocked(message));
         Versions versions = highest < 0 ? Versions.NONE : now.versions().intersect(Versions.range(0, highest));
         if (before != null || !versions.isNone()) {
             updated.put(now.record(), LockedLayouts.clipped(now, versions));
+        }
+        LockedMessage draft = drafts.get(declared.record());
+        if (draft != null) {
+            LockCheck.checkDraft(draft, declared, declaration, classExists, diagnostics);
+        }
+        Versions unlocked = declared.versions().subtract(versions).orElse(Versions.NONE);
+        if (!unlocked.isNone()) {
+            drafts.put(declared.record(), LockedLayouts.clipped(declared, unlocked));
+        } else if (draft != null && draft.versions().highest() <= versions.highest()) {
+            // A draft that was only withdrawn stays, because its version number will be used again.
+            drafts.remove(declared.record());
         }
     }
 
@@ -99,13 +121,14 @@ public final class WireLock {
      * @param isGone tests a record name; a record that was not added may just be outside an incremental compilation
      */
     public Diagnostics checkRemoved(Predicate<String> isGone) {
+        drafts.keySet().removeIf(isGone);
         updated.keySet().stream()
                 .filter(isGone)
                 .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_GONE, record, name()));
         return diagnostics;
     }
 
-    /** Returns whether the file already has everything that was added, as far as its format can record it. */
+    /** Returns whether the file has every stable version that was added, as far as its format can record it. */
     public boolean isUpToDate() {
         return updated.keySet().equals(locked.keySet())
                 && updated.keySet().stream().allMatch(this::isUpToDate);
@@ -114,12 +137,12 @@ public final class WireLock {
     private boolean isUpToDate(String record) {
         LockedMessage before = locked.get(record);
         LockedMessage now = updated.get(record);
-        return before != null && before.equals(before.hasFacts() ? now : now.withoutFacts());
+        return before != null && now != null && before.equals(now.inFormat(before.format()));
     }
 
-    /** Returns whether {@link #write} would change a block, if only by migrating it from format 1. */
+    /** Returns whether {@link #write} would change a block, if only its format or its hash. */
     public boolean hasUpdates() {
-        return !updated.equals(locked);
+        return !updated.equals(locked) || !drafts.equals(stored.drafts()) || stored.hasStaleHashes();
     }
 
     /** Reports that the file needs an update, and returns all diagnostics so far. */
@@ -135,9 +158,10 @@ public final class WireLock {
     /** Replaces the file, and returns all diagnostics so far. */
     public Diagnostics write() {
         try {
-            AtomicFile.write(Path.of(file), LockText.print(updated.values()));
+            AtomicFile.write(Path.of(file), LockText.print(updated, drafts));
         } catch (IOException e) {
-            // A build with read-only sources must not fail only because its lock has format 1.
+            // A build with read-only sources must not fail only because its lock has an earlier format or lacks a
+            // draft.
             if (!isUpToDate()) {
                 diagnostics.report(
                         anchor,
@@ -154,18 +178,18 @@ public final class WireLock {
         return Path.of(file).getFileName();
     }
 
-    private SortedMap<String, LockedMessage> read() {
+    private LockFile read() {
         try {
             Path path = Path.of(file);
             return Files.exists(path)
                     ? LockParser.parse(LockEncoding.decode(Files.readAllBytes(path)))
-                    : new TreeMap<>();
+                    : LockFile.empty();
         } catch (LockFault e) {
             diagnostics.report(anchor, e.problem(), name(), e.line(), e.what());
         } catch (IOException | InvalidPathException e) {
             diagnostics.report(
                     anchor, LockProblem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
         }
-        return new TreeMap<>();
+        return LockFile.empty();
     }
 }

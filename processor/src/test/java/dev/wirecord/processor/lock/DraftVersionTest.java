@@ -9,19 +9,22 @@ import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Draft versions stay out of the lock until they are stable. */
+/** A draft version can change until it is stable, with a note for the programs that were built with it. */
 @Tag("slow")
 @Tag("core")
 class DraftVersionTest extends LockFixture {
 
     private static final String STABLE = ", versions = \"0-1\"";
     private static final String DRAFT = STABLE + ", latestVersionUnstable = true";
+
+    private static final List<String> CHANGED = List.of("[LockDraftChanged] Draft version 1 of");
 
     private static String fields(String feeType) {
         return "int id, @KafkaField(versions = \"1+\") " + feeType + " fee";
@@ -39,9 +42,9 @@ class DraftVersionTest extends LockFixture {
     void responseFollowsItsRequestWhicheverIsRecompiled() throws IOException {
         Workspace workspace = clean();
         assertCompiles(workspace, request(DRAFT), response("byte"));
-        assertCompiles(workspace, response("short"));
+        assertNotes(CHANGED, workspace, response("short"));
         assertCompiles(workspace, request(DRAFT));
-        assertCompiles(workspace, response("int"));
+        assertNotes(CHANGED, workspace, response("int"));
         assertCompiles(workspace, request(STABLE));
         assertRejected("[LockFieldChanged]", clean(), request(STABLE), response("long"));
         String incremental = Files.readString(lock());
@@ -56,7 +59,7 @@ class DraftVersionTest extends LockFixture {
         assertCompiles(workspace, request(", versions = \"0\""));
         assertCompiles(workspace, response("int"));
         assertCompiles(workspace, request(DRAFT));
-        assertCompiles(workspace, response("long"));
+        assertNotes(CHANGED, workspace, response("long"));
     }
 
     @Test
@@ -66,6 +69,49 @@ class DraftVersionTest extends LockFixture {
         assertRejected("[LockFieldChanged]", clean(), request(DRAFT), response("long"));
         Files.writeString(lock(), Files.readString(lock()).replace("versions 0-1", "versions 0"));
         assertCompiles(clean(), request(DRAFT), response("long"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"long due", "int fee", "long fee, @KafkaField(versions = \"1+\") int more"})
+    void changedDraftGetsOneNote(String changed) throws IOException {
+        String type = "DATA";
+        assertCompiles(clean(), declare("shop.Order", type + DRAFT, fields("long")));
+        JavaFileObject next = declare("shop.Order", type + DRAFT, "int id, @KafkaField(versions = \"1+\") " + changed);
+
+        assertNotes(CHANGED, clean("-Awirecord.lock.mode=check"), next);
+        assertNotes(CHANGED, clean(), next);
+        assertCompiles(clean(), next);
+    }
+
+    @Test
+    void withdrawnDraftIsRememberedUntilItsVersionIsReleased() throws IOException {
+        assertCompiles(clean(), declare("shop.PayRequest", "REQUEST, apiKey = 7" + DRAFT, fields("int")));
+        assertCompiles(clean(), request(", versions = \"0\""));
+
+        assertNotes(CHANGED, clean(), request(STABLE));
+        assertFalse(lockText().contains("draft"), lockText());
+    }
+
+    @Test
+    void editOfTheLockedVersionsGetsNoSecondNote() throws IOException {
+        String type = "HEADER, flexible = \"0+\"" + DRAFT;
+        assertCompiles(clean(), declare("shop.Order", type, fields("int")));
+
+        assertCompiles(clean(), declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) int tip"));
+        assertNotes(
+                List.of("[LockRenamed] Field Tip is now Gift"),
+                clean(),
+                declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) int gift"));
+    }
+
+    @Test
+    void draftFollowsItsApiKeyAndIsDeletedWithItsRecord() throws IOException {
+        String attributes = "REQUEST, apiKey = 7, versions = \"1\", latestVersionUnstable = true";
+        assertCompiles(clean(), declare("shop.PayRequest", attributes, "int id"));
+
+        assertNotes(CHANGED, clean(), declare("shop.WireRequest", attributes, "long id"));
+        assertCompiles(clean(), declare("shop.Order", "DATA, versions = \"0\"", ""));
+        assertFalse(lockText().contains("draft"), lockText());
     }
 
     @Test
@@ -89,7 +135,7 @@ class DraftVersionTest extends LockFixture {
             })
     void everyMessageTypeCanHaveADraft(String type) throws IOException {
         assertCompiles(clean(), declare("shop.Order", type + DRAFT, fields("int")));
-        assertCompiles(clean(), declare("shop.Order", type + STABLE, fields("long")));
+        assertNotes(CHANGED, clean(), declare("shop.Order", type + STABLE, fields("long")));
         assertRejected("[LockFieldChanged]", clean(), declare("shop.Order", type + DRAFT, fields("int")));
     }
 }

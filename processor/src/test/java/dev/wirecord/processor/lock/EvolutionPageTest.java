@@ -37,8 +37,15 @@ class EvolutionPageTest extends OrderFixture {
     private static final String WIDEN = "Widen an int to a long";
 
     // The note that a declaration gets if it contains the text.
-    private static final Map<String, String> NOTES =
-            Map.of("smallCents", "[LockRenamed]", "Money total", "[LockRenamed]", "@KafkaRetired", "[LockBytesChange]");
+    private static final Map<String, String> NOTES = Map.of(
+            "smallCents",
+            "[LockRenamed]",
+            "Money total",
+            "[LockRenamed]",
+            "@KafkaRetired",
+            "[LockBytesChange]",
+            "rebate",
+            "[LockDraftChanged]");
 
     private static final String OLD = "old.";
     private static final Page PAGE = Page.read("evolution.md");

@@ -86,7 +86,7 @@ class LockAdviceTest extends LockFixture {
         editLock("versions 0-2", "versions 1-2");
         assertRejected("[LockFieldChanged]", clean(), order("1-2", "long id"));
         assertCompiles(clean(), order("1-2", "int id"));
-        assertTrue(Files.readString(lock()).endsWith("shop.Order: data, versions 1-2, flexible 0+\n  Id int32 1+\n"));
+        assertTrue(lockText().endsWith("shop.Order: data, versions 1-2, flexible 0+\n  Id int32 1+\n"));
         assertCompiles(clean("-Awirecord.lock.mode=check"), order("1-2", "int id"));
     }
 
@@ -97,7 +97,7 @@ class LockAdviceTest extends LockFixture {
         editLock("versions 0-2", "versions none");
         assertCompiles(clean(), order("none", ""));
         assertRejected("delete it to retire the message", clean(), message("shop.Other", "int id"));
-        editLock("shop.Order: data, versions none, flexible none\n", "");
+        Files.writeString(lock(), lockText().replace("shop.Order: data, versions none, flexible none\n", ""));
         assertCompiles(clean(), message("shop.Other", "int id"));
     }
 }

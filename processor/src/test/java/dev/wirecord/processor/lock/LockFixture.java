@@ -31,6 +31,11 @@ abstract class LockFixture {
         return workspace;
     }
 
+    /** Returns the text of the lock without its hash lines. */
+    String lockText() throws IOException {
+        return Files.readString(lock()).replaceAll("(?m)^ {2}hash .*\n", "");
+    }
+
     /** Returns the first line of each block. */
     List<String> blocks() throws IOException {
         return Files.readAllLines(lock()).stream()

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 
-/** Tests the migration from lock format 1 to format 2. */
+/** Tests the migration from lock formats 1 and 2 to format 3. */
 class LockFormatTest extends OrderFixture {
 
     private static final String ORDER = """
@@ -48,7 +48,7 @@ class LockFormatTest extends OrderFixture {
         release(SOURCE);
 
         assertLockContains("""
-                format 2
+                format 3
 
                 shop.Order: data, versions 0, flexible 0+, keeps-tags
                   Labels []string 0+ set
@@ -59,6 +59,26 @@ class LockFormatTest extends OrderFixture {
                   Tip int32 0+ tag 0 retired
                 """);
         assertRejected("[LockJavaType]", clean(), order("0", COMPONENTS.replace("Set", "List"), NESTED));
+    }
+
+    @Test
+    void checkModeAcceptsFormat2AndUpdateModeMigratesIt() throws IOException {
+        String released = "format 2\n\n" + OTHER.replace("[]int32 0+", "[]int32 0+ set");
+        JavaFileObject other = declare("shop.Other", "DATA, versions = \"0\"", "java.util.Set<Integer> ids");
+        Files.writeString(lock(), released);
+
+        assertCompiles(clean("-Awirecord.lock.mode=check"), other);
+        assertEquals(released, Files.readString(lock()));
+
+        assertCompiles(clean(), other);
+        // The first hash is that of sha256sum for "{[]int32 0+ -1 none none null  {}}", and must never change.
+        assertEquals("""
+                format 3
+
+                shop.Other: data, versions 0, flexible none
+                  hash 761a00ed-bb0519de
+                  Ids []int32 0+ set
+                """, Files.readString(lock()).replaceFirst("#.*\n", ""));
     }
 
     @Test
@@ -79,7 +99,7 @@ class LockFormatTest extends OrderFixture {
     @Test
     void factsWithoutTheFormatLineAreAnError() throws IOException {
         release(SOURCE);
-        editLock("format 2\n", "");
+        Files.writeString(lock(), lockText().replace("format 3\n", ""));
 
         assertRejected("[LockUnreadable]", clean(), SOURCE);
     }
@@ -87,8 +107,8 @@ class LockFormatTest extends OrderFixture {
     @Test
     void aLaterFormatIsAnError() throws IOException {
         release(SOURCE);
-        editLock("format 2\n", "format 3\n");
+        editLock("format 3\n", "format 4\n");
 
-        assertRejected("[LockFormat] Line 2 of wire.lock declares format 3", clean(), SOURCE);
+        assertRejected("[LockFormat] Line 2 of wire.lock declares format 4", clean(), SOURCE);
     }
 }

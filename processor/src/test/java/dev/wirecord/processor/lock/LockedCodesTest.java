@@ -104,7 +104,7 @@ class LockedCodesTest extends OrderFixture {
     void draftLocksNoCodesButDoesNotUnlockAny() throws IOException {
         String field = "@(versions = \"1+\") S s";
         release(order("0-1", true, field, type("enum", "#0 A, #1 B")));
-        release(order("0-1", field, type("enum", "#0 B")));
+        release(order("0-1", field, type("enum", "#0 B")), "[LockDraftChanged]");
         assertRejected("[LockCodeNew]", clean(), order("0-2", true, field, type("enum", "#0 B, #1 C")));
         release(order("0-2", true, field, type("enum", "#0 B, ?")));
         assertLockContains("S int8 1+ as enum\n");

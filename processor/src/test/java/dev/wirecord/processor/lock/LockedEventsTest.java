@@ -74,7 +74,7 @@ class LockedEventsTest extends LockFixture {
                     Seconds int64 1+
                     Nanos int32 1+
                   Link string 1+ nullable 1+ as uri default null
-                """, Files.readString(lock()).replaceFirst("(?s).*?\n\n", ""));
+                """, lockText().replaceFirst("(?s).*?\n\n", ""));
         assertCompiles(clean("-Awirecord.lock.mode=check"), order);
     }
 

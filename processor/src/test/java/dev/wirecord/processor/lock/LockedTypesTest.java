@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
@@ -138,11 +139,11 @@ class LockedTypesTest extends OrderFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "as enum, as weeks, LockUnreadable] Line 5",
-        "as enum, as error-code, LockUnreadable] Line 6",
-        "1 =, 2147483648 =, LockUnreadable] Line 6",
-        "' 1 =', 1 =, LockUnreadable] Line 6",
-        "SMALL, 'SMALL\n    1 = TINY', Line 7 of wire.lock locks code 1 a second time",
+        "as enum, as weeks, LockUnreadable] Line 6",
+        "as enum, as error-code, LockUnreadable] Line 7",
+        "1 =, 2147483648 =, LockUnreadable] Line 7",
+        "' 1 =', 1 =, LockUnreadable] Line 7",
+        "SMALL, 'SMALL\n    1 = TINY', Line 8 of wire.lock locks code 1 a second time",
     })
     void reportsDamagedLines(String from, String to, String error) throws IOException {
         assertCompiles(clean(), with("Size a"));
@@ -186,8 +187,7 @@ class LockedTypesTest extends OrderFixture {
         release(order("0", "int a", ""));
         release(order("0-1", true, tagged, ""));
 
-        editLock("format 2\n", "");
-        editLock("A int32 0+", "A int32 0+ tag 0 in none");
+        Files.writeString(lock(), "shop.Order: data, versions 0, flexible 0+\n  A int32 0+ tag 0 in none\n");
         assertCompiles(clean("-Awirecord.lock.mode=check"), order("0-1", true, tagged, ""));
 
         release(order("0-1", tagged, ""));

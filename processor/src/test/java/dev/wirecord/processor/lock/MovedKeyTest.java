@@ -34,7 +34,7 @@ class MovedKeyTest extends LockFixture {
     void movedKeyKeepsItsLayout(String type) throws IOException {
         Workspace incremental = clean();
         assertCompiles(incremental, keyed("shop.PayRequest", type, 7, "int cents"));
-        String before = Files.readString(lock());
+        String before = lockText();
         JavaFileObject changed = keyed("shop.WireRequest", type, 7, "long cents");
         assertRejected("[LockFieldChanged]", clean(), PLAIN, changed);
         assertRejected("[LockFieldChanged]", clean(), changed);
@@ -44,7 +44,7 @@ class MovedKeyTest extends LockFixture {
                 clean(),
                 PLAIN,
                 keyed("shop.WireRequest", type, 7, "int cents"));
-        assertEquals(before.replace("PayRequest", "WireRequest"), Files.readString(lock()));
+        assertEquals(before.replace("PayRequest", "WireRequest"), lockText());
     }
 
     @Test

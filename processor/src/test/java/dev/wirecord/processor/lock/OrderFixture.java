@@ -73,7 +73,7 @@ abstract class OrderFixture extends LockFixture {
     }
 
     void assertLockContains(String text) throws IOException {
-        assertTrue(Files.readString(lock()).contains(text), Files.readString(lock()));
+        assertTrue(lockText().contains(text), lockText());
     }
 
     void editLock(String from, String to) throws IOException {

@@ -33,7 +33,7 @@ class ReleasedLocksTest {
 
         Compilation.compile(sources, directory.resolve("updated"), option, "-proc:only");
         String migrated = Files.readString(lock);
-        assertTrue(migrated.contains("\nformat 2\n"), migrated);
+        assertTrue(migrated.contains("\nformat 3\n"), migrated);
         assertEquals(
                 entries(released),
                 entries(migrated).stream()
@@ -45,7 +45,7 @@ class ReleasedLocksTest {
 
     static List<String> entries(String lock) {
         return lock.lines()
-                .filter(line -> !line.startsWith("#") && !line.equals("format 2"))
+                .filter(line -> !line.startsWith("#") && !line.matches("format \\d| {2}hash .*"))
                 .toList();
     }
 }

@@ -82,7 +82,7 @@ class LocksTest {
         // The fallback range records past releases, so the source cannot restore it.
         check(
                 List.of(JavaFileObjects.forSourceString("gates.Visit", TYPED)),
-                lock -> content(lock).replaceAll(" fallback \\S+", ""));
+                lock -> content(lock).replaceAll(" fallback \\S+", "").replaceAll("(hash \\w+)-\\w+", "$1"));
     }
 
     private void check(List<JavaFileObject> messages, UnaryOperator<String> content) throws Exception {

@@ -1,0 +1,53 @@
+package dev.wirecord.processor.lock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The hash line of a block. Git merges two edits of a block cleanly if they are a few lines apart, although neither was
+ * checked against the other. Both change this line, so they conflict.
+ *
+ * @param layout covers what no documented manual edit changes, so a mismatch reveals a conflict that was resolved by
+ *     keeping one side's hash and both sides' fields
+ * @param text covers the whole block, and is not verified
+ */
+record BlockHash(String layout, String text) {
+
+    static BlockHash of(LockedMessage block) {
+        return new BlockHash(digest(layout(block.fields())), digest(LockText.withoutHash(block)));
+    }
+
+    /** Returns the input of the layout hash. It is part of format 3, and must not change. */
+    private static String layout(List<LockedField> fields) {
+        return fields.stream()
+                .map(field -> String.join(
+                        " ",
+                        field.type(),
+                        field.versions().toString(),
+                        String.valueOf(field.tag()),
+                        field.tagged().toString(),
+                        field.nullable().toString(),
+                        String.valueOf(field.flexible()),
+                        field.defaultText(),
+                        layout(field.fields())))
+                .collect(Collectors.joining("\n", "{", "}"));
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 4);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "hash " + layout + "-" + text;
+    }
+}
