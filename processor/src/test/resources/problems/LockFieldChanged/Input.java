@@ -9,25 +9,24 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-5", flexible = "3+")
     record QuotaRequest(
             long size,
-            //   ^ [LockFieldChanged] The type of size is locked as int32 in versions 0-4, and written as int64. Put it back; to change it, end it with `versions = "0-4"` and add another with `versions = "5+"`.
+            //   ^ [LockFieldChanged] The type of size is locked as int32 in versions 0-4, and written as int64. Put it back; to change it, also add `@KafkaField(versions = "5+") long newSize`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
             @KafkaField(defaultValue = "9093") int port,
-            //                         ^ [LockFieldChanged] The default of port is locked as 9092 in versions 0-4, and written as 9093. Put it back; to change it, end it with `versions = "0-4"` and add another with `versions = "5+"`.
             @KafkaField(versions = "1+") String early,
-            //                     ^ [LockFieldChanged] The range of early is locked as 0+ in versions 0-4, and written as 1+. Put it back; to retire it, write `versions = "0-4"`.
+            //                     ^ [LockFieldChanged] The range of early is locked as 0+ in versions 0-4, and written as 1+. Put it back; write `String early`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
             @KafkaField(versions = "2-3") String late,
-            //                     ^ [LockFieldChanged] The range of late is locked as 2+ in versions 0-4, and written as 2-3. Put it back; to retire it, write `versions = "2-4"`.
+            //                     ^ [LockFieldChanged] The range of late is locked as 2+ in versions 0-4, and written as 2-3. Put it back; to remove it from the next version, write `@KafkaField(versions = "2-4", ignorable = true) String late`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 2-4 with `versions 0-1` in that block.
             @KafkaField(nullable = "0+") String name,
-            //                     ^ [LockFieldChanged] The nullable range of name is locked as 1+ in versions 0-4, and written as 0+. Put it back; to change it, end it with `versions = "0-4"` and add another with `versions = "5+"`.
+            //                     ^ [LockFieldChanged] The nullable range of name is locked as 1+ in versions 0-4, and written as 0+. Put it back; to change it, also add `@KafkaField(versions = "5+", nullable = "0+", defaultValue = "null") String newName`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
             @KafkaField(nullable = "5+") byte[] raw,
-         // ^ [LockFieldChanged] The flexible override of raw is locked as none in versions 0-4, and written as the range of the message. Put it back; to change it, end it with `versions = "0-4"` and add another with `versions = "5+"`.
+         // ^ [LockFieldChanged] The flexible override of raw is locked as none in versions 0-4, and written as the range of the message. Put it back; to change it, also add `@KafkaField(versions = "5+", nullable = "0+", defaultValue = "null") byte[] newRaw`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
             Entry entry,
             @KafkaField(versions = "3+", tag = 1) String rack,
-            //                                 ^ [LockFieldChanged] The tag of rack is locked as 0 in 3+ in versions 0-4, and written as 1 in 3+. Put it back; a new tagged field takes the next unused tag.
+            //                                 ^ [LockFieldChanged] The tag of rack is locked as 0 in 3+ in versions 0-4, and written as 1 in 3+. Put it back; write `@KafkaField(versions = "3+", tag = 0) String rack`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 3-4 with `versions 0-2` in that block.
             @KafkaField(versions = "3+", tag = 0, nullable = "3+", defaultValue = "null") String host,
-            //                                 ^ [LockFieldChanged] The tag of host is locked as 1 in 3+ in versions 0-4, and written as 0 in 3+. Put it back; a new tagged field takes the next unused tag.
-            //                                                                    ^ [LockFieldChanged] The default of host is locked as "localhost" in versions 0-4, and written as null. Put it back; to change it, add a field with the next unused tag.
+            //                                 ^ [LockFieldChanged] The tag of host is locked as 1 in 3+ in versions 0-4, and written as 0 in 3+. Put it back; write `@KafkaField(versions = "3+", tag = 1, nullable = "3+", defaultValue = "null") String host`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 3-4 with `versions 0-2` in that block.
+            //                                                                    ^ [LockFieldChanged] The default of host is locked as "localhost" in versions 0-4, and written as null. Put it back; to change it, also add `@KafkaField(versions = "3+", tag = 2, nullable = "0+", defaultValue = "null") String newHost`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 3-4 with `versions 0-2` in that block.
             @KafkaField(defaultValue = "0x10") int same) {}
 
     record Entry(int id, @KafkaField(nullable = "1+", versions = "1+") String key) {}
-    //                                          ^ [LockFieldChanged] The nullable range of key is locked as none in versions 0-4, and written as 1+. Put it back; to allow null, write `nullable = "5+"`.
+    //                                          ^ [LockFieldChanged] The nullable range of key is locked as none in versions 0-4, and written as 1+. Put it back; to allow null, write `@KafkaField(versions = "1+", nullable = "5+") String key`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 1-4 with `versions 0` in that block.
 }

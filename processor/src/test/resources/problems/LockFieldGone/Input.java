@@ -9,9 +9,9 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(int size, @KafkaField(versions = "1+") List<Entry> entries) {}
- // ^ [LockFieldGone] "Name string 2+ nullable 2+" is locked in versions 0-4, and gone. Put it back; to retire it, write `versions = "2-4"`, and raise the message to "0-5".
- // ^ [LockFieldGone] "Rack string 3+ tag 0" is locked in versions 0-4, and gone. Put it back; to retire its tag, move the component unchanged into a nested `@KafkaRetired record Retired(...) {}`.
+ // ^ [LockFieldGone] "Name string 2+ nullable 2+" is locked in versions 0-4, and gone. Put it back; to remove it from the next version, write `@KafkaField(versions = "2-4", nullable = "0+", ignorable = true) String name`, and raise the API to `versions = "0-5"`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 2-4 with `versions 0-1` in that block.
+ // ^ [LockFieldGone] "Rack string 3+ tag 0" is locked in versions 0-4, and gone. Put it back; to remove it, declare `@KafkaRetired record Retired(@KafkaField(versions = "3+", tag = 0) String rack) {}` in QuotaRequest instead. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 3-4 with `versions 0-2` in that block.
 
     record Entry(int id) {}
- // ^ [LockFieldGone] "Key string 1+" is locked in versions 0-4, and gone. Put it back; to retire it, write `versions = "1-4"`, and raise the message to "0-5".
+ // ^ [LockFieldGone] "Key string 1+" is locked in versions 0-4, and gone. Put it back; to remove it from the next version, write `@KafkaField(versions = "1-4", ignorable = true) String key`, and raise the API to `versions = "0-5"`. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 1-4 with `versions 0` in that block.
 }

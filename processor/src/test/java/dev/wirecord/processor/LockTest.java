@@ -115,7 +115,8 @@ class LockTest {
         String flexible = "versions = \"0-2\", flexible = \"2+\"";
         String classic = "@KafkaField(flexible = \"none\")";
         compile(source("org.example.GateLog", gate.formatted("versions = \"0-1\"", "", "0-1")));
-        compile(source("org.example.GateLog", gate.formatted(flexible, classic, "0-1")));
+        String log = workspace.compile(source("org.example.GateLog", gate.formatted(flexible, classic, "0-1")));
+        assertTrue(log.contains("Note: [LockVersionNew]") && !log.contains("error"), log);
         assertEquals("""
                 org.example.GateLog: data, versions 0-2, flexible 2+
                   Raw bytes 0+ flexible none

@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,6 +118,17 @@ public final class AnnotationReader {
                 : mirror.getElementValues().keySet().stream()
                         .map(each -> each.getSimpleName().toString())
                         .toList();
+    }
+
+    /** Returns the values that were written, by the names of their attributes. */
+    Map<String, Object> values() {
+        Map<String, Object> values = new HashMap<>();
+        if (mirror != null) {
+            mirror.getElementValues()
+                    .forEach((attribute, value) ->
+                            values.put(attribute.getSimpleName().toString(), value.getValue()));
+        }
+        return values;
     }
 
     /** Texts in braces, or {@code absent} where none were written. */

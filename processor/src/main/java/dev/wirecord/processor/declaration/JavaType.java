@@ -81,6 +81,10 @@ public record JavaType(
                                 : hint + " in place of " + TypeNames.simple(name));
     }
 
+    public boolean isPrimitive() {
+        return name.isPrimitive();
+    }
+
     /** Returns whether the type has an encoding. */
     boolean isSupported() {
         return carrier != Carrier.NONE;

@@ -4,37 +4,39 @@ import javax.tools.Diagnostic.Kind;
 
 /** The errors and notes of the wire lock. */
 public enum LockProblem implements ProblemType {
-    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s."),
+    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s. %s."),
     LOCK_ANNOTATION_CHANGED(
             "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
             "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
-    LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s."),
-    LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s."),
+    LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s. %s."),
+    LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s. %s."),
     LOCK_FIELD_MOVED(
-            "%s has another position in versions %s, which are locked. Move it back; only tagged fields and fields of new versions can go anywhere."),
-    LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s."),
-    LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it."),
+            "%s has another position in versions %s, which are locked. Move it back %s; only tagged fields and fields of new versions can go anywhere. %s."),
+    LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s. %s."),
+    LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it. %5$s."),
     LOCK_CODE_REMOVED(
-            "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it."),
+            "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it%4$s. %5$s."),
+    LOCK_CODE_RESERVED(
+            "%s has code %s, which %s reserves for the removed constant %s, whose stored values it would read. Give it code %s. %s."),
     LOCK_CODE_NEW(
-            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock."),
+            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock. %7$s."),
     LOCK_NAME_REMOVED(
-            "Constant %s of %s is locked, but was renamed or removed. Restore it, because peers and stored data have its name."),
+            "Constant %s of %s is locked, but was renamed or removed. Restore it, because peers and stored data have its name%s. %s."),
     LOCK_NAME_NEW(
-            "Constant %s of %s is new, but %s. %s. Or, if all readers will be upgraded before it is written, add the line `\"%1$s\"` to the names of %5$s in the wire lock."),
+            "Constant %s of %s is new, but %s. %s. Or, if all readers will be upgraded before it is written, add the line `\"%1$s\"` to the names of %5$s in the wire lock. %6$s."),
     LOCK_SET_ELEMENT(
-            "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s."),
+            "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s. %s."),
     LOCK_TAG_LAYOUT(
-            "%s is new, but its layout differs between the locked versions %s because of %s, and a released program that keeps unknown tags may write it in another version. %s."),
+            "%s is new, but its layout differs between the locked versions %s because of %s, and a released program that keeps unknown tags may write it in another version. %s. %s."),
     LOCK_TAG_REUSED(
-            "%s has %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and give the new field the next unused tag."),
+            "%s has %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and %s. %s."),
     LOCK_RETIRED_DEFAULT(
-            "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back."),
+            "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back. %s."),
     LOCK_JAVA_TYPE(
-            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`."),
+            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
     LOCK_RENAMED(
             Kind.NOTE,
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
@@ -46,7 +48,23 @@ public enum LockProblem implements ProblemType {
             "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it%s."),
     LOCK_ENUM_CLOSED(
             Kind.NOTE,
-            "%s has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in `OpenEnum<...>`, which keeps its bytes."),
+            "%s has a new constant, but %s not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it%s."),
+    LOCK_CONSTANT_REMOVED(
+            Kind.NOTE,
+            "Constant %s of %s was removed, and stays reserved. Stored values and released programs can still have it, so handle it as an unknown value."),
+    LOCK_VERSION_NEW(
+            Kind.NOTE,
+            "Version %s of %s is new, and released programs reject it. Upgrade all readers before you set a field that needs it, or raise the version that writers use."),
+    LOCK_MEANING(Kind.NOTE, "%s %s. %s."),
+    LOCK_DEFAULT_NOT_NULL(
+            Kind.NOTE,
+            "%s is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert the wire lock and %s."),
+    LOCK_DEFAULT_CONVERTED(
+            Kind.NOTE,
+            "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: revert the wire lock and %s."),
+    LOCK_OLD_CLIENTS(
+            Kind.NOTE,
+            "%s %s, so when a handler %s, clients of earlier versions get an error although their request was processed. %s."),
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
             "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),

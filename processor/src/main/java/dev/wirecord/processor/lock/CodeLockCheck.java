@@ -1,118 +1,164 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.logical.LogicalType.Unknown;
-import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Compares the codes or names of an enum or a sealed interface with the locked ones. */
 final class CodeLockCheck {
 
-    private final LockAdvice advice;
-    private final Diagnostics diagnostics;
+    private final Comparison comparison;
+    private final FieldSite site;
+    private final LockedMeaning locked;
+    private final LockedMeaning now;
+    private final boolean isOpenEnum;
 
-    CodeLockCheck(LockAdvice advice, Diagnostics diagnostics) {
-        this.advice = advice;
-        this.diagnostics = diagnostics;
+    CodeLockCheck(Comparison comparison, FieldSite site) {
+        this.comparison = comparison;
+        this.site = site;
+        this.locked = site.pair().locked().meaning();
+        this.now = site.pair().now().meaning();
+        this.isOpenEnum = site.pair().now().facts().has(Trait.OPEN);
     }
 
     /** Reports incompatible codes, and returns whether every locked code still has its meaning. */
-    boolean check(FieldSite site) {
-        Map<Integer, String> locked = site.pair().locked().meaning().codes();
-        Map<Integer, String> now = site.pair().now().meaning().codes();
+    boolean check() {
         Map<String, Integer> byName = new HashMap<>();
-        now.forEach((code, name) -> byName.put(name, code));
+        now.codes().forEach((code, name) -> byName.put(name, code));
         boolean isKept = true;
-        for (Map.Entry<Integer, String> entry : locked.entrySet()) {
+        for (Map.Entry<Integer, String> entry : locked.codes().entrySet()) {
             int code = entry.getKey();
-            String name = entry.getValue();
-            int current = byName.getOrDefault(name, code);
-            if (current != code) {
-                diagnostics.report(site.anchor(), LockProblem.LOCK_CODE_CHANGED, name, site.label(), code, current);
-                isKept = false;
-            } else if (!now.containsKey(code)) {
-                diagnostics.report(site.anchor(), LockProblem.LOCK_CODE_REMOVED, code, name, site.label());
-                isKept = false;
-            } else if (!name.equals(now.get(code))) {
-                diagnostics.report(
-                        site.anchor(),
-                        LockProblem.LOCK_RENAMED,
-                        "Code " + code + " of " + site.label() + ":",
-                        name,
-                        now.get(code),
-                        "add a new code instead");
-            }
+            isKept &= checkCode(code, entry.getValue(), byName.getOrDefault(entry.getValue(), code));
         }
-        now.forEach((code, name) -> {
-            if (!locked.containsKey(code) && !locked.containsValue(name)) {
-                checkNew(site, code, name);
+        now.codes().forEach((code, name) -> {
+            if (!locked.codes().containsKey(code) && !locked.codes().containsValue(name)) {
+                checkNew(code, name);
             }
         });
-        checkOpen(site);
-        return checkNames(site) && isKept;
+        isKept &= checkNames();
+        if (isKept) {
+            checkOpen();
+        }
+        return isKept;
     }
 
-    /** Reports a new constant in an event that programs can rewrite only with an {@code OpenEnum}. */
-    private void checkOpen(FieldSite site) {
-        LockedMeaning locked = site.pair().locked().meaning();
-        LockedMeaning now = site.pair().now().meaning();
-        boolean hasGrown = now.codes().size() + now.names().size()
-                > locked.codes().size() + locked.names().size();
-        if (advice.isEvent() && now.kind() == Kind.ENUM && hasGrown && !isPreserved(site)) {
-            diagnostics.report(site.anchor(), LockProblem.LOCK_ENUM_CLOSED, site.label());
+    /** Checks a locked code, whose constant now has the code {@code current}, and returns whether it is accepted. */
+    private boolean checkCode(int code, String name, int current) {
+        String successor =
+                now.absent().equals(String.valueOf(code)) && !now.absent().equals(locked.absent())
+                        ? "`absent`"
+                        : now.codes().get(code);
+        if (current != code) {
+            comparison.reject(site, LockProblem.LOCK_CODE_CHANGED, name, site.label(), code, current);
+        } else if (successor == null && isOpenEnum) {
+            noteRemoved(name);
+            return true;
+        } else if (successor == null) {
+            comparison.reject(site, LockProblem.LOCK_CODE_REMOVED, code, name, site.label(), howToRemove());
+        } else if (successor.equals(name)) {
+            return true;
+        } else if (locked.reserved().contains(name) || !now.codes().containsKey(code)) {
+            int unused = Math.max(locked.codes().lastKey(), now.codes().lastKey()) + 1;
+            comparison.reject(site, LockProblem.LOCK_CODE_RESERVED, successor, code, site.label(), name, unused);
+        } else {
+            comparison.note(
+                    site.anchor(),
+                    LockProblem.LOCK_RENAMED,
+                    "Code " + code + " of " + site.label() + ":",
+                    name,
+                    successor,
+                    "add a new code instead");
+            return true;
+        }
+        return false;
+    }
+
+    private String howToRemove() {
+        if (now.kind() != Kind.ENUM) {
+            return "";
+        }
+        return isOpenEnum
+                ? ". To remove it, compile once before you add other constants"
+                : ". To remove it, wrap the enum in `OpenEnum<...>`, which keeps such values";
+    }
+
+    private void noteRemoved(String name) {
+        if (!locked.reserved().contains(name)) {
+            comparison.note(site.anchor(), LockProblem.LOCK_CONSTANT_REMOVED, name, site.label());
         }
     }
 
-    private static boolean isPreserved(FieldSite site) {
-        return site.pair().declaration().type().conversion().logicalType().unknown() == Unknown.PRESERVED;
+    /** Reports a new constant in a stored value, which programs can rewrite only with an {@code OpenEnum}. */
+    private void checkOpen() {
+        boolean hasGrown = !locked.codes().keySet().containsAll(now.codes().keySet())
+                || !locked.names().containsAll(now.names());
+        JavaFacts released = site.releasedFacts();
+        boolean isOpen = isOpenEnum && (released.has(Trait.OPEN) || released.has(Trait.PLAIN));
+        if (comparison.locked().isStored() && now.kind() == Kind.ENUM && hasGrown && !isOpen) {
+            comparison.note(
+                    site.anchor(),
+                    LockProblem.LOCK_ENUM_CLOSED,
+                    site.label(),
+                    isOpenEnum ? "was" : "is",
+                    isOpenEnum ? "" : ", and wrap the enum in `OpenEnum<...>`, which keeps its bytes");
+        }
     }
 
-    private boolean checkNames(FieldSite site) {
-        Set<String> locked = site.pair().locked().meaning().names();
-        Set<String> now = site.pair().now().meaning().names();
-        List<String> removed =
-                locked.stream().filter(name -> !now.contains(name)).toList();
-        removed.forEach(name -> diagnostics.report(site.anchor(), LockProblem.LOCK_NAME_REMOVED, name, site.label()));
+    private boolean checkNames() {
+        List<String> added = now.names().stream()
+                .filter(name -> !locked.names().contains(name))
+                .toList();
+        boolean isKept = true;
+        for (String name : locked.names()) {
+            if (now.names().contains(name)) {
+                continue;
+            }
+            // A rename looks like a removal and an addition, but stored values do not follow it.
+            if (isOpenEnum && (added.isEmpty() || locked.reserved().contains(name))) {
+                noteRemoved(name);
+            } else {
+                comparison.reject(site, LockProblem.LOCK_NAME_REMOVED, name, site.label(), howToRemove());
+                isKept = false;
+            }
+        }
         // A renamed constant is one error, not two.
-        if (removed.isEmpty()) {
-            now.stream()
-                    .filter(name -> !locked.contains(name))
-                    .forEach(name -> whyRejected(site)
-                            .ifPresent(reason -> diagnostics.report(
-                                    site.anchor(),
-                                    LockProblem.LOCK_NAME_NEW,
-                                    name,
-                                    site.label(),
-                                    reason,
-                                    advice.addCode(site, "name"),
-                                    site.path())));
+        if (isKept) {
+            added.forEach(name -> whyRejected()
+                    .ifPresent(reason -> comparison.reject(
+                            site,
+                            LockProblem.LOCK_NAME_NEW,
+                            name,
+                            site.label(),
+                            reason,
+                            comparison.advice().addCode(site, "name"),
+                            site.path())));
         }
-        return removed.isEmpty();
+        return isKept;
     }
 
-    private void checkNew(FieldSite site, int code, String name) {
-        whyRejected(site)
-                .ifPresent(reason -> diagnostics.report(
-                        site.anchor(),
+    private void checkNew(int code, String name) {
+        whyRejected()
+                .ifPresent(reason -> comparison.reject(
+                        site,
                         LockProblem.LOCK_CODE_NEW,
                         code,
                         name,
                         site.label(),
                         reason,
-                        advice.addCode(site, "code"),
+                        comparison.advice().addCode(site, "code"),
                         site.path()));
     }
 
     /** Checks all locked versions, because a constant has no versions of its own and can be written in any of them. */
-    private static Optional<String> whyRejected(FieldSite site) {
-        Versions fallback = site.pair().locked().meaning().fallback();
-        boolean isPreserved = isPreserved(site);
+    private Optional<String> whyRejected() {
+        Versions fallback = locked.fallback();
+        boolean isPreserved =
+                isOpenEnum || site.pair().declaration().type().conversion().keepsUnknownCases();
         if (!isPreserved && site.isMapKey()) {
             return Optional.of(
                     "released readers reject it: even with a @KafkaUnknown fallback, two unknown codes in one Map are a duplicate key");

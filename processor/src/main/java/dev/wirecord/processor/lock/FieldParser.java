@@ -4,6 +4,7 @@ import static dev.wirecord.processor.lock.LockLines.RANGE;
 
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Parses the field lines of one block. */
 final class FieldParser {
@@ -25,13 +27,16 @@ final class FieldParser {
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
             + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
-            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?(?<plain> plain)?"
+            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?"
+            + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?"
             + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
             + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
-    private static final Pattern CODE = Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)");
+    private static final Pattern CODE =
+            Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)( reserved)?");
 
-    private static final Pattern NAME = Pattern.compile("( +)\"([\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)\"");
+    private static final Pattern NAME =
+            Pattern.compile("( +)\"([\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)\"( reserved)?");
 
     private final LockLines lines;
     private final int format;
@@ -73,6 +78,7 @@ final class FieldParser {
         Versions fallback = parts.group("fallback") == null ? Versions.NONE : lines.range(parts.group("fallback"));
         String absent = parts.group("absent") == null ? "" : parts.group("absent");
         lines.advance();
+        Set<String> reserved = new HashSet<>();
         return new LockedField(
                 parts.group(2),
                 parts.group(3),
@@ -82,7 +88,13 @@ final class FieldParser {
                 nullable,
                 flexible,
                 parts.group("default") == null ? "" : parts.group("default"),
-                new LockedMeaning(kind, codes(kind, indent + 2), names(kind, indent + 2), fallback, absent),
+                new LockedMeaning(
+                        kind,
+                        codes(kind, indent + 2, reserved),
+                        names(kind, indent + 2, reserved),
+                        reserved,
+                        fallback,
+                        absent),
                 facts,
                 fields(indent + 2));
     }
@@ -99,9 +111,13 @@ final class FieldParser {
                 Arrays.stream(parts.group("adapters").split(" adapter ", -1))
                         .skip(1)
                         .toList(),
-                parts.group("keeps") != null);
+                parts.group("keeps") != null,
+                Arrays.stream(Trait.values())
+                        .filter(trait -> parts.group(trait.keyword()) != null)
+                        .filter(trait -> trait != Trait.PLAIN || !JavaFacts.isStrict(written))
+                        .collect(Collectors.toSet()));
         if (format >= 2) {
-            return facts;
+            return facts.inFormat(format);
         }
         // Without this, a merge that loses the format line would silently discard the facts.
         if (facts.retired()
@@ -121,7 +137,7 @@ final class FieldParser {
                 .orElseThrow(lines::unreadable);
     }
 
-    private SortedMap<Integer, String> codes(Kind kind, int indent) throws LockFault {
+    private SortedMap<Integer, String> codes(Kind kind, int indent, Set<String> reserved) throws LockFault {
         SortedMap<Integer, String> codes = new TreeMap<>();
         for (; lines.hasCurrent(); lines.advance()) {
             Matcher parts = CODE.matcher(lines.current());
@@ -134,11 +150,14 @@ final class FieldParser {
             if (codes.put(lines.number(parts.group(2)), parts.group(3)) != null) {
                 throw lines.fault(LockProblem.LOCK_TWICE, "code " + parts.group(2));
             }
+            if (parts.group(4) != null) {
+                reserved.add(parts.group(3));
+            }
         }
         return codes;
     }
 
-    private SortedSet<String> names(Kind kind, int indent) throws LockFault {
+    private SortedSet<String> names(Kind kind, int indent, Set<String> reserved) throws LockFault {
         SortedSet<String> names = new TreeSet<>();
         for (; lines.hasCurrent(); lines.advance()) {
             Matcher parts = NAME.matcher(lines.current());
@@ -150,6 +169,9 @@ final class FieldParser {
             }
             if (!names.add(parts.group(2))) {
                 throw lines.fault(LockProblem.LOCK_TWICE, parts.group(2));
+            }
+            if (parts.group(3) != null) {
+                reserved.add(parts.group(2));
             }
         }
         return names;

@@ -1,7 +1,12 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.Versions;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
 
 /**
  * A locked field in its context. Fields of synthetic structs have no source, so their diagnostics refer to the record
@@ -9,17 +14,21 @@ import dev.wirecord.schema.Versions;
  *
  * @param retired whether the field is retired, or inside a retired field
  */
-record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
+record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
+
+    StructScope scope() {
+        return owner.scope();
+    }
 
     /** Returns this field if the user declared it, and otherwise the nearest declared field that contains it. */
     FieldSite component() {
-        FieldSite holder = scope.holder();
+        FieldSite holder = scope().holder();
         return holder == null ? this : holder.component();
     }
 
     /** Returns the field's name in diagnostics, such as "the key of counts". */
     String label() {
-        FieldSite holder = scope.holder();
+        FieldSite holder = scope().holder();
         String name = pair.declaration().component();
         return holder == null ? name : "the " + name + " of " + holder.label();
     }
@@ -29,16 +38,16 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
     }
 
     String path() {
-        return scope.path() + "." + pair.locked().name();
+        return scope().path() + "." + pair.locked().name();
     }
 
     /** Returns the locked versions in which the field exists. */
     Versions versions() {
-        return scope.versions().intersect(pair.locked().versions());
+        return scope().versions().intersect(pair.locked().versions());
     }
 
     boolean isSynthetic() {
-        return scope.holder() != null;
+        return scope().holder() != null;
     }
 
     boolean isMapKey() {
@@ -47,28 +56,66 @@ record FieldSite(FieldPair pair, StructScope scope, boolean retired) {
 
     /** Returns whether the field is retired or a locked version can omit it, so that its default affects the bytes or their meaning. */
     boolean usesDefault() {
-        return scope.omittable()
+        return scope().omittable()
                 || releasedFacts().retired()
-                || !pair.locked().positional().contains(scope.versions());
+                || !pair.locked().positional().contains(scope().versions());
     }
 
-    /** Returns the locked facts. A lock without them is assumed to match the declaration. */
+    /** Returns the locked facts. Those that the block's format lacks are assumed to match the declaration. */
     JavaFacts releasedFacts() {
-        return (scope.format() >= 2 ? pair.locked() : pair.now()).facts();
+        JavaFacts locked = pair.locked().facts();
+        return switch (scope().format()) {
+            case 1 -> declaredFacts();
+            case 2 -> locked.withTraits(declaredFacts().traits());
+            default -> locked;
+        };
+    }
+
+    /** Returns the facts of the declaration, which is plain if it lacks the locked meaning. */
+    JavaFacts declaredFacts() {
+        LockedMeaning locked = pair.locked().meaning();
+        LockedMeaning now = pair.now().meaning();
+        JavaFacts facts = pair.now().facts();
+        boolean hasLess = locked.kind() != Kind.PLAIN
+                || (!locked.absent().isEmpty() && now.absent().isEmpty());
+        if (now.kind() != Kind.PLAIN || !hasLess || JavaFacts.isStrict(locked.kind()) || facts.kind() != Kind.PLAIN) {
+            return facts;
+        }
+        Set<Trait> traits = EnumSet.of(Trait.PLAIN);
+        traits.addAll(facts.traits());
+        return facts.withTraits(traits);
+    }
+
+    /** Returns whether the field is a string that has become long text, which has the same bytes if lengths are compact. */
+    boolean becameLongText() {
+        LockedField locked = pair.locked();
+        return !retired
+                && locked.type().replace("string", "bytes").equals(pair.now().type())
+                && locked.type().endsWith("string")
+                && pair.now().meaning().kind() == Kind.TEXT
+                && flexible().contains(versions());
+    }
+
+    /** Returns the locked versions in which the field's length is compact. */
+    private Versions flexible() {
+        Versions override = pair.locked().flexible();
+        return scope().flexible().intersect(override == null ? versions() : override);
     }
 
     /** Returns the scope of the field's struct. */
-    StructScope members() {
+    StructScope members(Versions messageFlexible) {
         JavaFacts facts = releasedFacts();
-        boolean opaque = scope.opaque() || (scope.keepsTags() && pair.locked().hasTag());
+        boolean opaque =
+                scope().opaque() || (scope().keepsTags() && pair.locked().hasTag());
         return new StructScope(
                 path(),
                 versions(),
+                versions().intersect(Objects.requireNonNullElse(pair.locked().flexible(), messageFlexible)),
                 retired,
                 usesDefault() && !pair.locked().isEmptyByDefault(),
                 pair.declaration().struct().synthetic() ? this : null,
-                facts.container() == JavaFacts.Container.SET ? this : scope.set(),
-                scope.format(),
+                facts.container() == JavaFacts.Container.SET ? this : scope().set(),
+                scope().format(),
                 opaque || facts.keepsTags(),
                 opaque);
     }

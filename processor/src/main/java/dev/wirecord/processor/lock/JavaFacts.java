@@ -3,19 +3,22 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType.Kind;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
- * What the Java declaration of a locked field does with its bytes. Lock format 1 does not have these facts.
+ * What the Java declaration of a locked field does with its bytes. Lock format 1 does not have these facts, and format 2 lacks the traits.
  *
  * @param retired whether the field is a component of a {@code @KafkaRetired} record
  * @param container how an array is held, which decides its order and whether it may have duplicates
  * @param kind the {@linkplain #isStrict strict} kind of the Java type, or else {@code PLAIN}
  * @param adapters the program's adapters, as {@code AdapterNames} has them
  * @param keepsTags whether a release has kept the struct's unknown tags or cases, and may write them in another version
+ * @param traits what the lock needs to print a note only for the build that makes an edit
  */
-record JavaFacts(boolean retired, Container container, Kind kind, List<String> adapters, boolean keepsTags) {
+record JavaFacts(
+        boolean retired, Container container, Kind kind, List<String> adapters, boolean keepsTags, Set<Trait> traits) {
 
-    static final JavaFacts NONE = new JavaFacts(false, Container.LIST, Kind.PLAIN, List.of(), false);
+    static final JavaFacts NONE = new JavaFacts(false, Container.LIST, Kind.PLAIN, List.of(), false, Set.of());
 
     /** The kinds of collection. Java arrays, and fields that are not arrays, count as lists. */
     enum Container {
@@ -28,8 +31,23 @@ record JavaFacts(boolean retired, Container container, Kind kind, List<String> a
         }
     }
 
+    /** Properties of the latest declaration, in the order in which they are printed. */
+    enum Trait {
+        /** A field of a response is {@code ignorable}. */
+        IGNORABLE,
+        /** An enum is an {@code OpenEnum}. */
+        OPEN,
+        /** The type no longer has the locked meaning. A {@linkplain #isStrict strict} kind has this in {@code kind}. */
+        PLAIN;
+
+        String keyword() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     JavaFacts {
         adapters = List.copyOf(adapters);
+        traits = Set.copyOf(traits);
     }
 
     /** Returns whether a kind rounds, normalizes or restricts its plain type, so that replacing either is reported. */
@@ -44,15 +62,24 @@ record JavaFacts(boolean retired, Container container, Kind kind, List<String> a
 
     /** Returns what to lock after an accepted edit. Released readers still keep tags when the record no longer does. */
     JavaFacts updatedTo(JavaFacts now) {
-        return new JavaFacts(now.retired, now.container, now.kind, now.adapters, keepsTags || now.keepsTags);
+        return new JavaFacts(
+                now.retired, now.container, now.kind, now.adapters, keepsTags || now.keepsTags, now.traits);
     }
 
     /** Returns only the facts that a lock format has. */
     JavaFacts inFormat(int format) {
-        return format == 1 ? NONE : this;
+        return format == 1 ? NONE : withTraits(format == 2 ? Set.of() : traits);
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    JavaFacts withTraits(Set<Trait> newTraits) {
+        return new JavaFacts(retired, container, kind, adapters, keepsTags, newTraits);
     }
 
     JavaFacts withRetired(boolean isRetired) {
-        return new JavaFacts(isRetired, container, kind, adapters, keepsTags);
+        return new JavaFacts(isRetired, container, kind, adapters, keepsTags, traits);
     }
 }

@@ -1,29 +1,23 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Checks the edits that keep a field's layout, but may change what programs do with its bytes. */
 final class JavaFactsCheck {
 
-    private final LockAdvice advice;
-    private final Predicate<String> classExists;
-    private final Diagnostics diagnostics;
+    private final Comparison comparison;
 
-    JavaFactsCheck(LockAdvice advice, Predicate<String> classExists, Diagnostics diagnostics) {
-        this.advice = advice;
-        this.classExists = classExists;
-        this.diagnostics = diagnostics;
+    JavaFactsCheck(Comparison comparison) {
+        this.comparison = comparison;
     }
 
     /** Reports errors and notes, and returns the facts to lock. */
     JavaFacts check(FieldSite site) {
         JavaFacts locked = site.releasedFacts();
-        JavaFacts now = site.pair().now().facts();
+        JavaFacts now = site.declaredFacts();
         checkName(site, locked.retired() && !now.retired());
         if (site.retired()) {
             if (now.retired() && !locked.retired() && !site.scope().retired()) {
@@ -44,7 +38,11 @@ final class JavaFactsCheck {
         }
         return site.pair().locked().positional().isNone()
                 ? "is retired, so it is dropped from the values that have it"
-                : "is retired, so it is written as its default, which released programs then read";
+                : "is retired, so it is written as its default, which released programs then read"
+                        + (NewFields.hasConvertedDefault(site.pair().declaration())
+                                        || !site.releasedFacts().adapters().isEmpty()
+                                ? " unless their wrapper or adapter rejects it"
+                                : "");
     }
 
     private void checkName(FieldSite site, boolean wasRetired) {
@@ -53,12 +51,18 @@ final class JavaFactsCheck {
         boolean isRenamed = !locked.name().equals(name);
         if (wasRetired && isRenamed) {
             String place = locked.hasTag() ? "tag " + locked.tag() : "the position of " + locked.name();
-            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_REUSED, site.label(), place, locked.name());
+            comparison.reject(
+                    site,
+                    LockProblem.LOCK_TAG_REUSED,
+                    site.label(),
+                    place,
+                    locked.name(),
+                    comparison.advice().addInsteadOfRetired(site));
         } else if (wasRetired) {
             String place = locked.hasTag() ? "tag " + locked.tag() : "position";
-            diagnostics.report(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), place);
+            comparison.note(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), place);
         } else if (isRenamed && !site.isSynthetic()) {
-            diagnostics.report(
+            comparison.note(
                     site.anchor(), LockProblem.LOCK_RENAMED, "Field", locked.name(), name, "add a new field instead");
         }
     }
@@ -70,7 +74,7 @@ final class JavaFactsCheck {
         String before = locked.isEmpty() ? "none" : String.join(" ", locked);
         String after = now.isEmpty() ? "none" : String.join(" ", now);
         if (locked.size() == now.size() && looksRenamed(before, after)) {
-            diagnostics.report(
+            comparison.note(
                     site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, "add a new field instead");
         } else {
             reject(site, "adapter", before, after, "the same bytes can mean another value");
@@ -84,7 +88,7 @@ final class JavaFactsCheck {
         return before.length == after.length
                 && IntStream.range(0, before.length)
                         .allMatch(i -> before[i].equals(after[i])
-                                || !(classExists.test(before[i]) || after[i].startsWith("java.")));
+                                || !(comparison.classExists().test(before[i]) || after[i].startsWith("java.")));
     }
 
     private void checkContainer(FieldSite site, JavaFacts.Container locked, JavaFacts.Container now) {
@@ -133,21 +137,21 @@ final class JavaFactsCheck {
     }
 
     private void note(FieldSite site, String what) {
-        diagnostics.report(site.anchor(), LockProblem.LOCK_BYTES_CHANGE, site.label(), what);
+        comparison.note(site.anchor(), LockProblem.LOCK_BYTES_CHANGE, site.label(), what);
     }
 
     private void reject(FieldSite site, String what, String locked, String now, String reason) {
         LockedField field = site.pair().locked();
-        JavaFacts facts = field.facts().updatedTo(site.pair().now().facts());
-        diagnostics.report(
-                site.anchor(),
+        JavaFacts facts = field.facts().updatedTo(site.declaredFacts());
+        comparison.reject(
+                site,
                 LockProblem.LOCK_JAVA_TYPE,
                 what,
                 site.label(),
                 locked,
                 now,
                 reason,
-                advice.replace(site),
+                comparison.advice().replace(site),
                 site.path(),
                 LockText.line(field.with(field.meaning(), facts, field.fields()), /* hasFacts= */ true));
     }

@@ -1,127 +1,187 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.ComponentSource;
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Says how to make a rejected change compatibly.
- *
- * @param locked the locked versions of the message
- * @param declared the versions that its record declares, which include the locked ones
- * @param isEvent whether the record is an event, which usually starts without {@code TaggedFields} and {@code OpenEnum}
+ * Says how to make a rejected addition or change compatibly, with components that are ready to paste. It remembers its advice, so
+ * that all of it can be applied together.
  */
-record LockAdvice(Versions locked, Versions declared, boolean isEvent) {
+final class LockAdvice {
 
-    private static final String STILL_NEEDED = "the locked versions still need it";
+    private final LockedMessage block;
+    private final Versions locked;
+    private final LockedMessage declared;
+    private final NextVersion next;
 
-    /** Advises on a deleted field; {@code around} holds the locked versions of its struct. */
-    String remove(LockedField field, Versions around) {
-        if (field.hasTag()) {
-            return field.positional().isNone()
-                    ? "to retire its tag, move the component unchanged into a nested `@KafkaRetired record Retired(...) {}`"
-                    : "the versions in which it is not tagged still need it";
-        }
-        if (!field.hasValidDefault() && !field.meaning().names().isEmpty()) {
-            return "to retire it, give it a `defaultValue` and write " + end(field) + raise();
-        }
-        if (!field.hasValidDefault()) {
-            return field.meaning().kind() == Kind.ENUM
-                    ? "to retire it, make it an Optional with `absent = \"0\"` and " + end(field) + raise()
-                    : "it has no default, so every version needs it";
-        }
-        return hasEnded(field, around) ? STILL_NEEDED : "to retire it, write " + end(field) + raise();
+    /** The components that were told to take a new tag. */
+    private final Map<StructDeclaration, List<String>> newTags = new HashMap<>();
+
+    /** Creates the advice for a message whose declared versions include the locked ones. */
+    LockAdvice(LockedMessage block, LockedMessage declared) {
+        this.block = block;
+        this.locked = block.versions();
+        this.declared = declared;
+        this.next = new NextVersion(block, declared.versions());
+    }
+
+    /** Advises on unlocking an edit of these versions. */
+    String startAgain(Versions affected) {
+        int first = affected.lowest();
+        return "If it was never released, restore the block of " + declared.record()
+                + " in the wire lock from the last release, or "
+                + (first > locked.lowest()
+                        ? "unlock versions " + Versions.range(first, locked.highest()) + " with `versions "
+                                + Versions.range(locked.lowest(), first - 1) + "` in that block"
+                        : "delete the block to start again");
     }
 
     /** Advises on a new field that is not tagged in all of its locked versions. */
-    String add(LockedField field, Versions around) {
-        if (!field.tagged().isNone()) {
-            return "Write " + versions(field.tagged()) + ", so that it is always tagged";
+    String add(FieldDeclaration field, LockedField now, StructSite owner) {
+        StructScope scope = owner.scope();
+        Versions tagged = scope.flexible().intersect(now.tagged().isNone() ? now.versions() : now.tagged());
+        boolean canBeTagged = !tagged.isNone()
+                && scope.set() == null
+                && !now.type().equals("records")
+                && !field.mapKey().value()
+                && now.flexible() == null
+                && !(scope.keepsTags() && now.findVarying(tagged).isPresent());
+        if (!canBeTagged) {
+            return addInNewVersion(field, now, owner);
         }
-        return around.highest() < locked.highest()
-                ? "Remove it, because its struct is not used after version " + around.highest()
-                : "Write " + versions(next()) + raise();
+        ComponentSource component = NewFields.withSafeDefault(field, now);
+        String advice = "Write `" + asTag(component, tagged.lowest(), owner) + "`, which released programs skip";
+        return component.has("tag") || next.lacks(scope)
+                ? advice
+                : advice + ". If they must not ignore it, write `" + inNewVersion(component, owner) + "` instead"
+                        + next.raise();
     }
 
-    /** Advises on a change that needs a new field. */
-    private String replace(String subject, LockedField field, Versions around) {
-        if (field.hasTag()) {
-            return "to change " + subject + ", add a field with the next unused tag";
-        }
-        if (!field.hasValidDefault() && !hasEnded(field, around)) {
-            return "to change " + subject + ", keep it and add an Optional field with " + versions(next()) + raise();
-        }
-        return hasEnded(field, around)
-                ? STILL_NEEDED
-                : "to change " + subject + ", end it with " + end(field) + " and add another with " + versions(next())
-                        + raise();
+    /** Advises on a new field that the locked versions cannot have, not even as a tag. */
+    String addInNewVersion(FieldDeclaration field, LockedField now, StructSite owner) {
+        return next.lacks(owner.scope())
+                ? "Remove it, because its struct is not used after version "
+                        + owner.scope().versions().highest()
+                : "Write `" + inNewVersion(NewFields.withSafeDefault(field, now), owner) + "`" + next.raise();
     }
 
-    /** Advises on replacing the record component that contains a changed field. */
+    /** Advises on a change that needs a second field beside the record component that has the changed one. */
     String replace(FieldSite site) {
-        FieldSite component = site.component();
-        String subject = site.isSynthetic() ? component.label() : "it";
-        return replace(subject, component.pair().locked(), component.scope().versions());
+        String subject = site.isSynthetic() ? site.component().label() : "it";
+        return secondField(site)
+                .map(edit -> "to change " + subject + ", also " + edit)
+                .orElse(RestoreAdvice.STILL_NEEDED);
     }
 
     /** Advises on a code or name, as {@code noun} says, that released readers would reject. */
     String addCode(FieldSite site, String noun) {
-        FieldSite component = site.component();
-        LockedField field = component.pair().locked();
-        String keep = "Give " + component.label() + " a type with only the locked " + noun + "s";
-        if (hasEnded(field, component.scope().versions())) {
-            return keep;
+        return "Give " + site.component().label() + " a type with only the locked " + noun + "s"
+                + secondField(site).map(edit -> ", and " + edit).orElse("") + lateFallback(site);
+    }
+
+    /** Advises on a fallback or an {@code OpenEnum} that was added after the first release. */
+    private static String lateFallback(FieldSite site) {
+        LockedField field = site.pair().locked();
+        Versions fallback = site.pair().now().meaning().fallback();
+        if (fallback.isNone()) {
+            return "";
         }
-        return keep + ", and use the new " + noun + " in a new Optional field with "
-                + (field.hasTag()
-                        ? versions(field.tagged().isNone() ? next() : field.tagged()) + " and the next unused tag"
-                        : versions(next()) + raise());
+        LockedField covered = field.with(field.meaning().withFallback(fallback), field.facts(), field.fields());
+        return ". Or, if all deployed readers accept unknown values, change its line in the wire lock to `"
+                + LockText.line(covered, /* hasFacts= */ true) + "`";
+    }
+
+    /** Returns how to add the edited component as a new field. The old one stays, because stored values have only it. */
+    private Optional<String> secondField(FieldSite changed) {
+        FieldSite site = changed.component();
+        StructSite owner = site.owner();
+        LockedField field = site.pair().locked();
+        if (site.retired() || next.lacks(field, owner) || owner.declaration().isSealedEvent()) {
+            return Optional.empty();
+        }
+        ComponentSource component = NewFields.withSafeDefault(
+                        site.pair().declaration(), site.pair().now())
+                .without("tag", "name", "mapKey", "ignorable");
+        component = component.withName(unusedName(component.name(), owner.declaration()));
+        boolean canBeTagged = field.positional().isNone()
+                && owner.scope().set() == null
+                && site.pair().now().findVarying(site.versions()).isEmpty();
+        return Optional.of(
+                canBeTagged
+                        ? "add `" + asTag(component, site.versions().lowest(), owner) + "`"
+                        : "add `" + inNewVersion(component, owner) + "`" + next.raise());
+    }
+
+    private static String unusedName(String old, StructDeclaration struct) {
+        String name = "new" + Character.toUpperCase(old.charAt(0)) + old.substring(1);
+        boolean isTaken =
+                struct.fields().stream().anyMatch(field -> field.name().value().equalsIgnoreCase(name));
+        return isTaken ? unusedName(name, struct) : name;
     }
 
     /** Advises on a changed nullable range, which must cover all of a field's tagged versions or none. */
-    String changeNullable(LockedField field, Versions around) {
-        // An enum or a time is nullable in all of its versions or in none.
-        boolean isAllOrNone =
-                field.meaning().kind() == Kind.ENUM || field.meaning().kind().isTimeStruct();
-        return field.nullable().isNone() && !isAllOrNone && !field.hasTag() && !hasEnded(field, around)
-                ? "to allow null, write `nullable = \"" + next() + "\"`" + raise()
-                : replace("it", field, around);
+    String changeNullable(FieldSite site) {
+        LockedField field = site.pair().locked();
+        FieldDeclaration declaration = site.pair().declaration();
+        // An optional, an enum or a time is nullable in all of its versions or in none.
+        if (!field.nullable().isNone()
+                || declaration.type().isOptional()
+                || field.hasTag()
+                || site.retired()
+                || next.lacks(field, site.owner())) {
+            return replace(site);
+        }
+        ComponentSource component = ComponentSource.of(declaration).withText("nullable", next.versions());
+        boolean isNullByDefault = "null".equals(declaration.defaultValue().value());
+        return "to allow null, write `" + (isNullByDefault ? component.without("defaultValue") : component) + "`"
+                + next.raise();
     }
 
-    /** Advises on a new field in the elements of a set. */
-    String addToSetElement() {
-        return "Write " + versions(next()) + " without `ignorable`" + raise();
-    }
-
-    /** Advises on a new tag or sealed case whose layout depends on the version. */
-    String addVarying(boolean isCase) {
-        return "Give it a record that is the same in those versions, or "
-                + (isCase ? "use it in a new field with " : "write ") + versions(next()) + raise();
+    /** Advises on a field that has the tag or position of a retired one. */
+    String addInsteadOfRetired(FieldSite site) {
+        LockedField now = site.pair().now();
+        return now.positional().isNone()
+                ? "write `"
+                        + asTag(
+                                ComponentSource.of(site.pair().declaration()).without("tag"),
+                                site.versions().lowest(),
+                                site.owner())
+                        + "`"
+                : "add the new field with a tag or in a new version";
     }
 
     /** Advises on making the message flexible. */
     String becomeFlexible() {
-        return "to make it flexible, write `flexible = \"" + next() + "\"`" + raise();
+        return "to make it flexible, write `flexible = \"" + next.versions() + "\"`" + next.raise();
     }
 
-    private boolean hasEnded(LockedField field, Versions around) {
-        return field.versions().intersect(around).highest() < locked.highest();
+    private ComponentSource asTag(ComponentSource component, int first, StructSite owner) {
+        ComponentSource tagged = component.without("versions", "tagged");
+        if (!tagged.has("tag")) {
+            List<String> advised = newTags.computeIfAbsent(owner.declaration(), any -> new ArrayList<>());
+            if (!advised.contains(component.name())) {
+                advised.add(component.name());
+            }
+            tagged = tagged.with("tag", owner.nextTag() + advised.indexOf(component.name()));
+        }
+        tagged = first > locked.lowest() ? tagged.withText("versions", Versions.from(first)) : tagged;
+        return block.isResponse() && first > owner.scope().versions().lowest()
+                ? tagged.with("ignorable", true)
+                : tagged;
     }
 
-    private String end(LockedField field) {
-        return versions(field.versions().intersect(locked));
-    }
-
-    private Versions next() {
-        return Versions.from(locked.highest() + 1);
-    }
-
-    private String raise() {
-        return declared.highest() > locked.highest()
-                ? ""
-                : ", and raise the message to \"" + Versions.range(declared.lowest(), locked.highest() + 1) + "\"";
-    }
-
-    private static String versions(Versions range) {
-        return "`versions = \"" + range + "\"`";
+    private ComponentSource inNewVersion(ComponentSource component, StructSite owner) {
+        ComponentSource later = component.without("tagged").withText("versions", next.versions());
+        if (owner.scope().set() != null) {
+            return later.without("ignorable");
+        }
+        return block.isResponse() ? later.with("ignorable", true) : later;
     }
 }

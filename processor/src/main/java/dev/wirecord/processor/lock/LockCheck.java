@@ -11,19 +11,26 @@ import java.util.function.Predicate;
 /** Compares a message with what is locked of it, version by version: what other versions are like does not matter. */
 final class LockCheck {
 
-    private LockCheck() {}
+    private final LockedMessage now;
+    private final MessageDeclaration declaration;
+    private final Predicate<String> classExists;
 
-    /** Reports each edit that changes the bytes of a locked version, where it was made, and returns what to lock. */
-    static LockedMessage check(
-            LockedMessage locked,
-            LockedMessage now,
-            MessageDeclaration declaration,
-            Predicate<String> classExists,
-            Diagnostics diagnostics) {
+    LockCheck(LockedMessage now, MessageDeclaration declaration, Predicate<String> classExists) {
+        this.now = now;
+        this.declaration = declaration;
+        this.classExists = classExists;
+    }
+
+    /**
+     * Reports each edit that changes the bytes of a locked version, where it was made, and returns what to lock.
+     *
+     * @param added the versions that this build adds or changes
+     */
+    LockedMessage check(LockedMessage locked, Versions added, Diagnostics diagnostics) {
         if (locked.differsInAnnotation(now)) {
             // One error replaces those of the fields, whose advice would not restore the bytes.
             Diagnostics differences = new Diagnostics();
-            compare(locked, now, declaration, classExists, differences);
+            compare(locked, added, differences);
             if (!differences.isClean()) {
                 diagnostics.report(
                         declaration.body().anchor(),
@@ -34,43 +41,47 @@ final class LockCheck {
                 return now;
             }
         }
-        return compare(locked, now, declaration, classExists, diagnostics);
+        return compare(locked, added, diagnostics);
     }
 
     /** Prints a note for an edit of a draft that would be reported if the draft were locked. */
-    static void checkDraft(
-            LockedMessage draft,
-            LockedMessage now,
-            MessageDeclaration declaration,
-            Predicate<String> classExists,
-            Diagnostics diagnostics) {
+    void checkDraft(LockedMessage draft, Diagnostics diagnostics) {
         Versions versions = draft.versions().intersect(now.versions());
         if (versions.isNone()) {
             return;
         }
         Diagnostics differences = new Diagnostics();
-        check(LockedLayouts.clipped(draft, versions), now, declaration, classExists, differences);
+        check(LockedLayouts.clipped(draft, versions), Versions.NONE, differences);
         // An edit that also concerns the locked versions already has its own diagnostic.
         if (diagnostics.isClean() && !diagnostics.containsAll(differences)) {
-            diagnostics.report(
-                    declaration.body().anchor(),
-                    LockProblem.LOCK_DRAFT_CHANGED,
-                    versions,
-                    declaration.body().className().simpleName());
+            diagnostics.report(declaration.body().anchor(), LockProblem.LOCK_DRAFT_CHANGED, versions, name());
         }
+    }
+
+    /** Prints a note for new versions of a stored value, which its released readers do not have. */
+    void checkNewVersions(LockedMessage locked, Versions stable, Diagnostics diagnostics) {
+        int highest = locked.versions().highest();
+        if (locked.isStored() && !locked.versions().isNone() && stable.highest() > highest && diagnostics.isClean()) {
+            diagnostics.report(
+                    declaration.versions().anchor(),
+                    LockProblem.LOCK_VERSION_NEW,
+                    Versions.range(highest + 1, stable.highest()),
+                    name());
+        }
+    }
+
+    private String name() {
+        return declaration.body().className().simpleName();
     }
 
     private static String annotation(LockedMessage message) {
         return message.isEvent() ? "@KafkaEvent" : "@KafkaMessage";
     }
 
-    private static LockedMessage compare(
-            LockedMessage locked,
-            LockedMessage now,
-            MessageDeclaration declaration,
-            Predicate<String> classExists,
-            Diagnostics diagnostics) {
+    private LockedMessage compare(LockedMessage locked, Versions added, Diagnostics diagnostics) {
         Versions versions = locked.versions();
+        Comparison comparison = new Comparison(
+                locked, added, new LockAdvice(locked, now), new RestoreAdvice(locked, now), classExists, diagnostics);
         if (!locked.record().equals(now.record())) {
             diagnostics.report(
                     declaration.body().anchor(),
@@ -84,28 +95,29 @@ final class LockCheck {
             SourceAnchor anchor = declaration.apiKey().written()
                     ? declaration.apiKey().anchor()
                     : declaration.type().anchor();
-            changed(
-                    "API",
-                    locked.api(),
-                    now.api(),
-                    "declare another record for the new type or API key",
-                    anchor,
-                    diagnostics);
+            String remedy = "declare another record for the new type or API key";
+            comparison.reject(
+                    anchor, versions, LockProblem.LOCK_MESSAGE_CHANGED, "API", locked.api(), now.api(), remedy);
         }
         if (!now.versions().contains(versions)) {
             reportRemovedVersions(locked, now.versions(), declaration.versions().anchor(), diagnostics);
             return now;
         }
-        LockAdvice advice = new LockAdvice(versions, now.versions(), now.isEvent());
         Versions before = locked.flexible().intersect(versions);
-        Versions after = now.flexible().intersect(versions);
-        if (!before.equals(after)) {
-            String remedy = before.isNone() ? advice.becomeFlexible() : "the first flexible version cannot change";
-            SourceAnchor anchor = declaration.flexible().anchor();
-            changed("flexible range", locked.flexible(), now.flexible(), remedy, anchor, diagnostics);
+        if (!before.equals(now.flexible().intersect(versions))) {
+            comparison.reject(
+                    declaration.flexible().anchor(),
+                    versions,
+                    LockProblem.LOCK_MESSAGE_CHANGED,
+                    "flexible range",
+                    locked.flexible(),
+                    now.flexible(),
+                    before.isNone()
+                            ? comparison.advice().becomeFlexible()
+                            : "the first flexible version cannot change");
         }
         boolean keepsTags = (locked.format() >= 2 ? locked : now).keepsTags();
-        List<LockedField> fields = new StructLockCheck(versions, before, advice, classExists, diagnostics)
+        List<LockedField> fields = new StructLockCheck(comparison)
                 .check(locked.fields(), now.fields(), declaration.body(), StructScope.of(locked, keepsTags));
         return new LockedMessage(
                 now.record(),
@@ -133,10 +145,5 @@ final class LockCheck {
                 condition,
                 locked.versions().intersect(declared),
                 locked.record());
-    }
-
-    private static void changed(
-            String what, Object locked, Object now, String remedy, SourceAnchor anchor, Diagnostics diagnostics) {
-        diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_CHANGED, what, locked, now, remedy);
     }
 }

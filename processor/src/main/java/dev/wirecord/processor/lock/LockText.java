@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +71,10 @@ final class LockText {
     private static void print(List<LockedField> fields, boolean hasFacts, String indent, StringBuilder text) {
         for (LockedField field : fields) {
             text.append(indent).append(line(field, hasFacts)).append('\n');
-            field.meaning().codes().forEach((code, name) -> text.append(indent + "  " + code + " = " + name + "\n"));
-            field.meaning().names().forEach(name -> text.append(indent + "  \"" + name + "\"\n"));
+            LockedMeaning meaning = field.meaning();
+            UnaryOperator<String> end = name -> meaning.reserved().contains(name) ? " reserved\n" : "\n";
+            meaning.codes().forEach((code, name) -> text.append(indent + "  " + code + " = " + name + end.apply(name)));
+            meaning.names().forEach(name -> text.append(indent + "  \"" + name + '"' + end.apply(name)));
             print(field.fields(), hasFacts, indent + "  ", text);
         }
     }
@@ -96,6 +100,7 @@ final class LockText {
                         ? ""
                         : " " + facts.container().keyword());
         line.append(facts.keepsTags() ? " keeps-tags" : "");
+        Stream.of(JavaFacts.Trait.values()).filter(facts::has).forEach(trait -> line.append(" " + trait.keyword()));
         // The meaning outlives the Java type that gave it.
         line.append(hasFacts && JavaFacts.isStrict(meaning.kind()) && facts.kind() == Kind.PLAIN ? " plain" : "");
         facts.adapters().forEach(adapter -> line.append(" adapter ").append(adapter));

@@ -101,6 +101,25 @@ record LockedField(
                 && fields.stream().allMatch(LockedField::hasValidDefault);
     }
 
+    /** Returns the path of the first field whose encoding is not the same in all of these versions. */
+    Optional<String> findVarying(Versions around) {
+        Versions present = versions.intersect(around);
+        // A null string or array has no marker of its own, and a nested tag is skipped or rejected, never misread.
+        if (isPartial(positional(), around)
+                || (type.equals("struct") && isPartial(nullable, present))
+                || (flexible != null && isPartial(flexible, present))) {
+            return Optional.of(name);
+        }
+        return fields.stream()
+                .flatMap(member -> member.findVarying(present).stream())
+                .map(path -> name + "." + path)
+                .findFirst();
+    }
+
+    private static boolean isPartial(Versions range, Versions around) {
+        return range.intersects(around) && !range.contains(around);
+    }
+
     LockedField with(LockedMeaning newMeaning, JavaFacts newFacts, List<LockedField> members) {
         return new LockedField(
                 name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, newFacts, members);

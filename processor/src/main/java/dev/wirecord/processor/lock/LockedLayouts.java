@@ -5,18 +5,22 @@ import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.processor.conversion.AdapterNames;
+import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,7 +41,7 @@ final class LockedLayouts {
                 schema.flexible(),
                 LockFile.FORMAT,
                 message.body().keepsTaggedFields(),
-                fields(message.body(), schema.flexible(), /* inSet= */ false, List.of()));
+                fields(message.body(), schema, /* inSet= */ false, List.of()));
     }
 
     /** Formats the message type and the API key, if there is one. */
@@ -63,16 +67,16 @@ final class LockedLayouts {
 
     /** Returns the fields of a struct; {@code firstAdapters} are those that its holder applies to its first field. */
     private static List<LockedField> fields(
-            StructModel struct, Versions flexible, boolean inSet, List<String> firstAdapters) {
+            StructModel struct, MessageSchema message, boolean inSet, List<String> firstAdapters) {
         List<LockedField> fields = new ArrayList<>();
         for (FieldModel field : struct.schemaFields()) {
-            fields.add(field(field, struct, flexible, inSet, fields.isEmpty() ? firstAdapters : List.of()));
+            fields.add(field(field, struct, message, inSet, fields.isEmpty() ? firstAdapters : List.of()));
         }
         return fields;
     }
 
     private static LockedField field(
-            FieldModel field, StructModel owner, Versions flexible, boolean inSet, List<String> outerAdapters) {
+            FieldModel field, StructModel owner, MessageSchema message, boolean inSet, List<String> outerAdapters) {
         FieldSchema schema = field.schema();
         AdapterNames adapters = AdapterNames.of(field.conversion());
         String element = field.struct() == null ? field.scalar().kafkaName() : "struct";
@@ -83,21 +87,29 @@ final class LockedLayouts {
                 schema.tag(),
                 schema.tagged(),
                 schema.nullable(),
-                field.struct() == null ? schema.flexible() : override(field.struct(), flexible),
+                field.struct() == null ? schema.flexible() : override(field.struct(), message.flexible()),
                 defaultText(field),
                 meaning(field, owner, inSet),
                 facts(
                         field,
+                        message,
                         Stream.concat(outerAdapters.stream(), adapters.own().stream())
                                 .toList()),
                 field.struct() == null
                         ? List.of()
-                        : fields(field.struct(), flexible, inSet || field.isStructSet(), adapters.ofFirstMember()));
+                        : fields(field.struct(), message, inSet || field.isStructSet(), adapters.ofFirstMember()));
     }
 
-    private static JavaFacts facts(FieldModel field, List<String> adapters) {
+    private static JavaFacts facts(FieldModel field, MessageSchema message, List<String> adapters) {
         LogicalType type = field.conversion().logicalType();
         StructModel struct = field.struct();
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        if (message.type() == MessageType.RESPONSE && field.schema().ignorable()) {
+            traits.add(Trait.IGNORABLE);
+        }
+        if (type.kind() == Kind.ENUM && type.unknown() == Unknown.PRESERVED) {
+            traits.add(Trait.OPEN);
+        }
         return new JavaFacts(
                 field.isRetired(),
                 type.isSet()
@@ -106,7 +118,8 @@ final class LockedLayouts {
                 JavaFacts.isStrict(type.kind()) ? type.kind() : Kind.PLAIN,
                 adapters,
                 struct != null
-                        && (struct.synthetic() ? field.conversion().keepsUnknownCases() : struct.keepsTaggedFields()));
+                        && (struct.synthetic() ? field.conversion().keepsUnknownCases() : struct.keepsTaggedFields()),
+                traits);
     }
 
     private static LockedMeaning meaning(FieldModel field, StructModel owner, boolean inSet) {
@@ -128,6 +141,7 @@ final class LockedLayouts {
                 LockedMeaning.isRecorded(meaning.kind()) ? meaning.kind() : Kind.PLAIN,
                 codes,
                 new TreeSet<>(meaning.names()),
+                Set.of(),
                 acceptsUnknown ? Versions.ALL : Versions.NONE,
                 meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
     }

@@ -36,6 +36,19 @@ record LockedMessage(
         return api.equals(EVENT);
     }
 
+    boolean isResponse() {
+        return is(MessageType.RESPONSE);
+    }
+
+    /** Returns whether values are stored, so that their writer cannot negotiate a version with their readers. */
+    boolean isStored() {
+        return !is(MessageType.REQUEST) && !isResponse() && !is(MessageType.HEADER);
+    }
+
+    private boolean is(MessageType type) {
+        return api.startsWith(type.kafkaName());
+    }
+
     /** Returns whether one is an event and the other a data message, which can have the same bytes. */
     boolean differsInAnnotation(LockedMessage other) {
         return isEvent() != other.isEvent() && (isEvent() ? other : this).api.equals(MessageType.DATA.kafkaName());

@@ -3,7 +3,6 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
-import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
@@ -11,32 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Compares the fields of a record with those that are locked. */
 final class StructLockCheck {
 
-    private final Versions message;
+    private final Comparison comparison;
     private final LockAdvice advice;
-    private final Versions flexible;
-    private final Diagnostics diagnostics;
-    private final JavaFactsCheck javaFacts;
-    private final NewFieldCheck newFields;
+    private final RestoreAdvice restore;
 
-    /** A check for the fields of a message that is locked in these versions, and is flexible in some of them. */
-    StructLockCheck(
-            Versions message,
-            Versions flexible,
-            LockAdvice advice,
-            Predicate<String> classExists,
-            Diagnostics diagnostics) {
-        this.message = message;
-        this.advice = advice;
-        this.flexible = flexible;
-        this.diagnostics = diagnostics;
-        this.javaFacts = new JavaFactsCheck(advice, classExists, diagnostics);
-        this.newFields = new NewFieldCheck(message, advice, diagnostics);
+    StructLockCheck(Comparison comparison) {
+        this.comparison = comparison;
+        this.advice = comparison.advice();
+        this.restore = comparison.restoreAdvice();
     }
 
     /**
@@ -62,42 +49,50 @@ final class StructLockCheck {
                         pair.locked() == null && !pair.now().positional().isNone());
         if (holder != null && (hasNew || !gone.isEmpty() || !moved.isEmpty())) {
             // The fields of a synthetic struct cannot be restored one by one.
-            report(
-                    holder,
-                    "layout",
-                    layout(before),
-                    layout(LockedField.within(now, around)),
-                    holder.anchor(),
-                    advice.replace(holder));
+            report(holder, "layout", layout(before), layout(LockedField.within(now, around)));
             return now;
         }
-        gone.forEach(field -> reportGone(field, struct, around));
-        newFields.check(pairs, now, struct, scope);
+        StructSite owner = new StructSite(struct, scope, before, pairs);
+        gone.forEach(field -> reportGone(field, owner));
+        new NewFieldCheck(comparison, owner).check(now);
         List<LockedField> updated = new ArrayList<>(now);
         for (FieldPair pair : pairs) {
             if (pair.locked() != null) {
                 int index = struct.fields().indexOf(pair.declaration());
                 boolean retired = scope.retired() || struct.retired().contains(pair.declaration());
-                updated.set(index, compare(new FieldSite(pair, scope, retired), now.get(index)));
+                updated.set(index, compare(new FieldSite(pair, owner, retired), now.get(index)));
             }
         }
-        for (FieldPair pair : moved) {
-            String name = pair.declaration().component();
-            diagnostics.report(pair.declaration().anchor(), LockProblem.LOCK_FIELD_MOVED, name, message);
-        }
+        moved.forEach(pair -> reportMoved(pair, owner));
         return updated;
     }
 
-    private void reportGone(LockedField field, StructDeclaration struct, Versions around) {
-        String remedy = advice.remove(field, around);
-        diagnostics.report(struct.anchor(), LockProblem.LOCK_FIELD_GONE, LockText.line(field), message, remedy);
+    private void reportGone(LockedField field, StructSite owner) {
+        comparison.reject(
+                owner.declaration().anchor(),
+                field.versions(),
+                LockProblem.LOCK_FIELD_GONE,
+                LockText.line(field),
+                comparison.versions(),
+                restore.remove(field, owner));
+    }
+
+    private void reportMoved(FieldPair pair, StructSite owner) {
+        String predecessor = owner.predecessor(pair.locked());
+        comparison.reject(
+                pair.declaration().anchor(),
+                pair.locked().versions(),
+                LockProblem.LOCK_FIELD_MOVED,
+                pair.declaration().component(),
+                comparison.versions(),
+                predecessor.isEmpty() ? "to the start" : "after " + predecessor);
     }
 
     /** Compares one field, and returns what to lock; {@code whole} has all versions and members, locked or not. */
     private LockedField compare(FieldSite site, LockedField whole) {
         LockedField locked = site.pair().locked();
-        if (!whole.type().equals(locked.type())) {
-            report(site, "type", locked.type(), whole.type(), site.anchor(), advice.replace(site));
+        if (!whole.type().equals(locked.type()) && !site.becameLongText()) {
+            report(site, "type", locked.type(), whole.type());
             return whole;
         }
         // A changed meaning often changes the default or the members too, which would only repeat the error.
@@ -105,18 +100,27 @@ final class StructLockCheck {
             return whole;
         }
         compareAttributes(site);
-        JavaFacts facts = javaFacts.check(site);
+        JavaFacts facts = new JavaFactsCheck(comparison).check(site);
+        if (!site.retired()) {
+            new MeaningNotes(comparison, site).check(whole);
+        }
         StructDeclaration struct = site.pair().declaration().struct();
         LockedField updated = whole.with(
-                site.retired() && locked.meaning().kind() != Kind.PLAIN
+                site.retired()
                         ? locked.meaning()
                         : locked.meaning()
                                 .updatedTo(whole.meaning(), site.versions().highest()),
                 facts,
-                struct == null ? List.of() : check(locked.fields(), whole.fields(), struct, site.members()));
+                struct == null
+                        ? List.of()
+                        : check(
+                                locked.fields(),
+                                whole.fields(),
+                                struct,
+                                site.members(comparison.locked().flexible())));
         // A retired component can have a plain type, whose default released programs must still accept.
         if (facts.retired() && !whole.positional().isNone() && !updated.hasValidDefault()) {
-            diagnostics.report(site.anchor(), LockProblem.LOCK_RETIRED_DEFAULT, site.label(), LockText.line(locked));
+            comparison.reject(site, LockProblem.LOCK_RETIRED_DEFAULT, site.label(), LockText.line(locked));
         }
         return updated;
     }
@@ -126,47 +130,40 @@ final class StructLockCheck {
         LockedMeaning locked = site.pair().locked().meaning();
         LockedMeaning now = site.pair().now().meaning();
         if (locked.kind() != now.kind() && locked.kind() != Kind.PLAIN && now.kind() != Kind.PLAIN) {
-            String before = locked.kind().keyword();
-            report(site, "meaning", before, now.kind().keyword(), site.anchor(), advice.replace(site));
+            report(site, "meaning", locked.kind().keyword(), now.kind().keyword());
             return false;
         }
         boolean isPlain = now.kind() == Kind.PLAIN && now.absent().isEmpty();
         if (!isPlain && !locked.absent().isEmpty() && !locked.absent().equals(now.absent())) {
-            String absent = now.absent().isEmpty() ? "none" : now.absent();
-            report(site, "absent value", locked.absent(), absent, site.anchor(), advice.replace(site));
+            report(site, "absent value", locked.absent(), now.absent().isEmpty() ? "none" : now.absent());
             return false;
         }
         // A retired field is never read or written, so it must not freeze an enum that other fields use.
-        return site.retired() || locked.kind() != now.kind() || new CodeLockCheck(advice, diagnostics).check(site);
+        return site.retired() || locked.kind() != now.kind() || new CodeLockCheck(comparison, site).check();
     }
 
     private void compareAttributes(FieldSite site) {
         FieldDeclaration field = site.pair().declaration();
         LockedField locked = site.pair().locked();
         LockedField now = site.pair().now();
-        Versions around = site.scope().versions();
         report(
                 site,
                 "range",
                 locked.versions(),
                 now.versions(),
                 field.versions().anchor(),
-                advice.remove(locked, around));
-        if (locked.tag() != now.tag() || !locked.tagged().equals(now.tagged())) {
-            SourceAnchor anchor = locked.tag() != now.tag()
-                    ? field.tag().anchor()
-                    : field.tagged().anchor();
-            report(site, "tag", tag(locked), tag(now), anchor, "a new tagged field takes the next unused tag");
-        }
+                restore::restoreRange);
+        SourceAnchor tag = (locked.tag() != now.tag() ? field.tag() : field.tagged()).anchor();
+        report(site, "tag", tag(locked), tag(now), tag, restore::restoreTag);
         report(
                 site,
                 "nullable range",
                 locked.nullable(),
                 now.nullable(),
                 field.nullable().anchor(),
-                advice.changeNullable(locked, around));
+                advice::changeNullable);
         // An override says nothing until the message is flexible.
-        if (flexible.intersects(around)) {
+        if (comparison.locked().flexible().intersects(site.scope().versions())) {
             String inherited = "the range of the message";
             report(
                     site,
@@ -174,29 +171,37 @@ final class StructLockCheck {
                     Objects.requireNonNullElse(locked.flexible(), inherited),
                     Objects.requireNonNullElse(now.flexible(), inherited),
                     field.flexible().anchor(),
-                    advice.replace(site));
+                    advice::replace);
         }
-        // An Optional cannot declare the default of the nullable field that it replaces, and an enum that is encoded by
-        // name needs a first default before a version can omit it.
-        boolean isFirstDefault =
-                !locked.meaning().names().isEmpty() && locked.defaultText().isEmpty();
-        if (site.usesDefault() || !(site.pair().isNullableOptional() || isFirstDefault)) {
+        if (site.usesDefault()) {
             SourceAnchor anchor = field.defaultValue().anchor();
-            report(site, "default", standard(locked), standard(now), anchor, advice.replace(site));
+            report(site, "default", standard(locked), standard(now), anchor, advice::replace);
         }
     }
 
-    private void report(FieldSite site, String what, Object locked, Object now, SourceAnchor anchor, String remedy) {
+    /** Reports a difference that only a second field can carry. */
+    private void report(FieldSite site, String what, Object locked, Object now) {
+        report(site, what, locked, now, site.anchor(), advice::replace);
+    }
+
+    private void report(
+            FieldSite site,
+            String what,
+            Object locked,
+            Object now,
+            SourceAnchor anchor,
+            Function<FieldSite, String> remedy) {
         if (!locked.equals(now)) {
-            diagnostics.report(
+            comparison.reject(
                     site.isSynthetic() ? site.anchor() : anchor,
+                    site.versions(),
                     LockProblem.LOCK_FIELD_CHANGED,
                     what,
                     site.label(),
                     locked,
-                    message,
+                    comparison.versions(),
                     now,
-                    site.isSynthetic() ? advice.replace(site) : remedy);
+                    site.isSynthetic() ? advice.replace(site) : remedy.apply(site));
         }
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the message and the fields that lead to the struct, as the lock names them
  * @param versions the locked versions in which it occurs
+ * @param flexible those of them in which it has compact lengths and tags
  * @param retired whether it is inside a retired field
  * @param omittable whether it can be omitted on the wire, so that the defaults of its fields replace it
  * @param holder for a synthetic struct, the field that contains it
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record StructScope(
         String path,
         Versions versions,
+        Versions flexible,
         boolean retired,
         boolean omittable,
         @Nullable FieldSite holder,
@@ -29,6 +31,15 @@ record StructScope(
 
     static StructScope of(LockedMessage message, boolean keepsTags) {
         return new StructScope(
-                message.record(), message.versions(), false, false, null, null, message.format(), keepsTags, false);
+                message.record(),
+                message.versions(),
+                message.flexible().intersect(message.versions()),
+                false,
+                false,
+                null,
+                null,
+                message.format(),
+                keepsTags,
+                false);
     }
 }

@@ -84,25 +84,36 @@ public final class WireLock {
     public void add(
             MessageModel message, MessageDeclaration declaration, int highestStable, Predicate<String> classExists) {
         LockedMessage declared = LockedLayouts.of(message);
-        LockedMessage before = updated.get(declared.record());
-        LockedMessage now =
-                before == null ? declared : LockCheck.check(before, declared, declaration, classExists, diagnostics);
+        String record = declared.record();
         int highest = Math.max(highestStable, highestLocked(message));
-        Versions versions = highest < 0 ? Versions.NONE : now.versions().intersect(Versions.range(0, highest));
-        if (before != null || !versions.isNone()) {
-            updated.put(now.record(), LockedLayouts.clipped(now, versions));
+        Versions stable = highest < 0 ? Versions.NONE : declared.versions().intersect(Versions.range(0, highest));
+        LockedMessage draft =
+                LockedLayouts.clipped(declared, declared.versions().intersect(above(highest)));
+        LockedMessage lastDraft = drafts.get(record);
+        LockCheck check = new LockCheck(declared, declaration, classExists);
+        LockedMessage before = updated.get(record);
+        if (before != null) {
+            // The fields of a draft that has not changed have had their notes.
+            Versions added = (draft.equals(lastDraft) ? stable : declared.versions())
+                    .intersect(above(before.versions().highest()));
+            updated.put(record, LockedLayouts.clipped(check.check(before, added, diagnostics), stable));
+            check.checkNewVersions(before, stable, diagnostics);
+        } else if (!stable.isNone()) {
+            updated.put(record, LockedLayouts.clipped(declared, stable));
         }
-        LockedMessage draft = drafts.get(declared.record());
-        if (draft != null) {
-            LockCheck.checkDraft(draft, declared, declaration, classExists, diagnostics);
+        if (lastDraft != null) {
+            check.checkDraft(lastDraft, diagnostics);
         }
-        Versions unlocked = declared.versions().subtract(versions).orElse(Versions.NONE);
-        if (!unlocked.isNone()) {
-            drafts.put(declared.record(), LockedLayouts.clipped(declared, unlocked));
-        } else if (draft != null && draft.versions().highest() <= versions.highest()) {
+        if (!draft.versions().isNone()) {
+            drafts.put(record, draft);
+        } else if (lastDraft != null && lastDraft.versions().highest() <= highest) {
             // A draft that was only withdrawn stays, because its version number will be used again.
-            drafts.remove(declared.record());
+            drafts.remove(record);
         }
+    }
+
+    private static Versions above(int version) {
+        return version >= Short.MAX_VALUE ? Versions.NONE : Versions.from(version + 1);
     }
 
     /** Returns the highest version that is stable or already locked, or -1 if there is none. */

@@ -27,7 +27,7 @@ class DraftVersionTest extends LockFixture {
     private static final List<String> CHANGED = List.of("[LockDraftChanged] Draft version 1 of");
 
     private static String fields(String feeType) {
-        return "int id, @KafkaField(versions = \"1+\") " + feeType + " fee";
+        return "int id, @KafkaField(versions = \"1+\", ignorable = true) " + feeType + " fee";
     }
 
     private static JavaFileObject request(String attributes) {
@@ -135,7 +135,9 @@ class DraftVersionTest extends LockFixture {
             })
     void everyMessageTypeCanHaveADraft(String type) throws IOException {
         assertCompiles(clean(), declare("shop.Order", type + DRAFT, fields("int")));
-        assertNotes(CHANGED, clean(), declare("shop.Order", type + STABLE, fields("long")));
+        boolean isStored = !type.equals("HEADER") && !type.startsWith("RESPONSE");
+        List<String> notes = isStored ? List.of(CHANGED.get(0), VERSION_NEW) : CHANGED;
+        assertNotes(notes, clean(), declare("shop.Order", type + STABLE, fields("long")));
         assertRejected("[LockFieldChanged]", clean(), declare("shop.Order", type + DRAFT, fields("int")));
     }
 }

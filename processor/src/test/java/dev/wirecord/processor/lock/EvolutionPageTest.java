@@ -162,13 +162,12 @@ class EvolutionPageTest extends OrderFixture {
                     name.group(1), source("shop." + name.group(1), "import dev.wirecord.type.OpenEnum;" + declaration));
         }
         Workspace workspace = clean();
-        assertNotes(
-                NOTES.keySet().stream()
-                        .filter(declarations::contains)
-                        .map(NOTES::get)
-                        .toList(),
-                workspace,
-                types.values().toArray(JavaFileObject[]::new));
+        List<String> notes = new ArrayList<>();
+        NOTES.keySet().stream().filter(declarations::contains).map(NOTES::get).forEach(notes::add);
+        if (declarations.contains("\"0-1\", flexible = \"0+\")") && !lockText().contains("versions 0-1")) {
+            notes.add(VERSION_NEW);
+        }
+        assertNotes(notes, workspace, types.values().toArray(JavaFileObject[]::new));
         releases.add(workspace);
     }
 

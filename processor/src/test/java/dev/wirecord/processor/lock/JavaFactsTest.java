@@ -85,8 +85,6 @@ class JavaFactsTest extends OrderFixture {
     @CsvSource(delimiter = '|', textBlock = """
             @(adapter = Micros.class) Instant | At
             @(adapter = Micros.class) List<Instant> | At[]
-            Set<Long> | Set<Instant>
-            Map<String, Long> | Map<String, Duration>
             float | Float
             """)
     void acceptsEditsThatChangeNothing(String one, String other) throws IOException {
@@ -125,7 +123,7 @@ class JavaFactsTest extends OrderFixture {
                 lock(),
                 Files.readString(lock()).replaceFirst("(?m)^  A .*", Matcher.quoteReplacement("  " + line.group(1))));
 
-        release(with(after));
+        release(with(after), after.equals("Instant") ? new String[] {MEANING} : new String[0]);
     }
 
     @Test

@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Following the advice of a lock error compiles without further diagnostics. */
 @Tag("slow")
@@ -29,39 +27,16 @@ class LockAdviceTest extends LockFixture {
         Files.writeString(lock(), Files.readString(lock()).replace(from, to));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "int a | long a | `versions = \"2+\"`, and raise the message to \"0-2\"."
-                        + "| 0-2 | @(versions = \"0-1\") int a, @(versions = \"2+\") long b",
-                "int a | '' | `versions = \"0-1\"`, and raise the message to \"0-2\". | 0-2 | @(versions = \"0-1\") int a",
-                "'' | int a | `versions = \"2+\"`, and raise the message to \"0-2\". | 0-2 | @(versions = \"2+\") int a",
-                "String a | @(nullable = \"0+\") String a | `nullable = \"2+\"`, and raise the message to \"0-2\"."
-                        + "| 0-2 | @(nullable = \"2+\") String a",
-                "@(tag = 0) String a | @(tag = 0, nullable = \"0+\") String a | next unused tag"
-                        + "| 0-1 | @(tag = 0) String a, @(tag = 1, nullable = \"0+\") String b",
-                "'' | @(tag = 0, tagged = \"1+\", versions = \"0+\") int a | `versions = \"1+\"`, so that"
-                        + "| 0-1 | @(tag = 0, tagged = \"1+\", versions = \"1+\") int a",
-                "@(versions = \"0\") int a | '' | locked versions still need it | 0-1 | @(versions = \"0\") int a",
-                "@(tag = 0, tagged = \"1+\", versions = \"0+\") int a | '' | not tagged still need it | 0-1 | @(tag = 0, tagged = \"1+\", versions = \"0+\") int a",
-            })
-    void fieldAdviceCompiles(String released, String edited, String advice, String versions, String fixed)
-            throws IOException {
-        assertCompiles(clean(), order("0-1", released));
-        assertRejected(advice, clean(), order("0-1", edited));
-        assertCompiles(clean(), order(versions, fixed));
-    }
-
     @Test
     void adviceNeverLowersTheVersionsOfTheMessage() throws IOException {
         assertCompiles(clean(), order("0", ""));
-        assertRejected("Write `versions = \"1+\"`.", clean(), order("0-3", "int id"));
+        assertRejected("`@KafkaField(versions = \"1+\") int id` instead. If", clean(), order("0-3", "int id"));
     }
 
     @Test
     void structThatHasEndedTakesNoNewField() throws IOException {
-        JavaFileObject order = order("0-1", "@(versions = \"0\") Line line");
+        JavaFileObject order =
+                declare("shop.Order", "DATA, versions = \"0-1\"", "@KafkaField(versions = \"0\") Line line");
         assertCompiles(clean(), order, source("shop.Line", "public record Line(int id) {}"));
         assertRejected(
                 "not used after version 0",

@@ -16,6 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A lock file, and clean or incremental builds that use it. */
 abstract class LockFixture {
 
+    static final String VERSION_NEW = "[LockVersionNew]";
+    static final String TAG_DROPPED = "[LockTagDropped]";
+    static final String ENUM_CLOSED = "[LockEnumClosed]";
+    static final String MEANING = "[LockMeaning]";
+
     @TempDir
     Path folder;
 

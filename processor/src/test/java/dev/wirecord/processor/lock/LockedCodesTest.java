@@ -30,6 +30,11 @@ class LockedCodesTest extends OrderFixture {
         return order(versions, "S s", type(kind, members));
     }
 
+    /** Returns the notes for a new code. A program can rewrite an unknown case, but not a fallback constant. */
+    private static String[] newCode(String kind) {
+        return kind.equals("enum") ? new String[] {ENUM_CLOSED} : new String[0];
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"enum", "sealed"})
     void codesCanBeRenamedButNotSwappedOrRemoved(String kind) throws IOException {
@@ -45,7 +50,7 @@ class LockedCodesTest extends OrderFixture {
     void fallbackPermitsNewCodesUntilItIsRemoved(String kind) throws IOException {
         release(with("0", kind, "#0 A, ?"));
         assertRejected("[LockOutOfDate]", clean("-Awirecord.lock.mode=check"), with("0", kind, "#0 A, #1 B, ?"));
-        release(with("0", kind, "#0 A, #1 B, ?"));
+        release(with("0", kind, "#0 A, #1 B, ?"), newCode(kind));
         release(with("0", kind, "#0 A, #1 B"));
         assertRejected("[LockCodeNew]", clean(), with("0", kind, "#0 A, #1 B, #2 C, ?"));
     }
@@ -56,10 +61,12 @@ class LockedCodesTest extends OrderFixture {
         release(with("0", kind, "#0 A"));
         release(with("0", kind, "#0 A, ?"));
         assertRejected("versions 0 were locked without", clean(), with("0", kind, "#0 A, #1 B, ?"));
-        release(with("0-1", kind, "#0 A, ?"));
+        release(with("0-1", kind, "#0 A, ?"), VERSION_NEW);
         assertRejected("versions 0 were locked without", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
-        editLock("fallback 1+", "fallback 0+");
-        release(with("0-1", kind, "#0 A, #1 B, ?"));
+        String line = kind.equals("enum") ? "S int8 0+ as enum" : "S struct 0+ keeps-tags as sealed";
+        assertRejected("in the wire lock to `" + line + " fallback 0+`", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
+        editLock(line + " fallback 1+", line + " fallback 0+");
+        release(with("0-1", kind, "#0 A, #1 B, ?"), newCode(kind));
     }
 
     @ParameterizedTest
@@ -68,11 +75,14 @@ class LockedCodesTest extends OrderFixture {
         release(with("0", kind, "#0 A"));
         String released = Files.readString(lock());
         JavaFileObject added = with("0", kind, "#0 A, #1 B");
-        assertRejected("new Optional field with `versions = \"1+\"`", clean(), added);
-        release(order(
-                "0-1",
-                "S s, @(versions = \"1+\") Optional<T> t",
-                type(kind, "#0 A") + type(kind, "#0 A2, #1 B").replace("S", "T")));
+        String second = kind.equals("enum") ? "Order.S" : "Optional<Order.S>";
+        assertRejected("add `@KafkaField(versions = \"1+\") " + second + " newS`", clean(), added);
+        release(
+                order(
+                        "0-1",
+                        "T s, @(versions = \"1+\") " + second + " newS",
+                        type(kind, "#0 A").replace("S", "T") + type(kind, "#0 A2, #1 B")),
+                VERSION_NEW);
         Files.writeString(lock(), released);
         assertRejected("add the line `1 = B` to the codes of shop.Order.S", clean(), added);
         editLock("0 = A\n", "0 = A\n    1 = B\n");
@@ -82,11 +92,11 @@ class LockedCodesTest extends OrderFixture {
     @Test
     void plainNumberDoesNotResetTheFallbackButDroppingVersionsDoes() throws IOException {
         release(with("0", "enum", "#0 A"));
-        release(order("0", "byte s", ""));
-        release(with("0-1", "enum", "#0 A, ?"));
+        release(order("0", "byte s", ""), MEANING);
+        release(with("0-1", "enum", "#0 A, ?"), MEANING, VERSION_NEW);
         assertRejected("[LockCodeNew]", clean(), with("0-1", "enum", "#0 A, #1 B, ?"));
         editLock("versions 0-1", "versions 1");
-        release(with("1", "enum", "#0 A, #1 B, ?"));
+        release(with("1", "enum", "#0 A, #1 B, ?"), ENUM_CLOSED);
     }
 
     @Test
@@ -97,18 +107,18 @@ class LockedCodesTest extends OrderFixture {
         String log = clean().compile(added);
         assertTrue(log.contains("the key of map") && log.contains("duplicate key") && log.contains("1 error"), log);
         editLock("Key int8 0+ as enum\n", "Key int8 0+ as enum\n      1 = B\n");
-        release(added);
+        release(added, ENUM_CLOSED + " set", ENUM_CLOSED + " the value of map");
     }
 
     @Test
     void draftLocksNoCodesButDoesNotUnlockAny() throws IOException {
         String field = "@(versions = \"1+\") S s";
         release(order("0-1", true, field, type("enum", "#0 A, #1 B")));
-        release(order("0-1", field, type("enum", "#0 B")), "[LockDraftChanged]");
+        release(order("0-1", field, type("enum", "#0 B")), "[LockDraftChanged]", VERSION_NEW);
         assertRejected("[LockCodeNew]", clean(), order("0-2", true, field, type("enum", "#0 B, #1 C")));
         release(order("0-2", true, field, type("enum", "#0 B, ?")));
         assertLockContains("S int8 1+ as enum\n");
-        release(order("0-2", field, type("enum", "#0 B, ?")));
+        release(order("0-2", field, type("enum", "#0 B, ?")), VERSION_NEW);
         assertLockContains("S int8 1+ as enum fallback 2+\n");
     }
 

@@ -22,8 +22,8 @@ class LockedNamesTest extends OrderFixture {
     @Test
     void namesStayLockedWhileTheComponentIsAString() throws IOException {
         release(order("0", "String s", ""));
-        release(order("0", "S s", "enum S { A }"));
-        release(order("0", "String s", ""));
+        release(order("0", "S s", "enum S { A }"), MEANING);
+        release(order("0", "String s", ""), MEANING);
         assertRejected("[LockNameRemoved]", clean(), order("0", "S s", "enum S { B }"));
     }
 
@@ -33,7 +33,7 @@ class LockedNamesTest extends OrderFixture {
         String added = "enum S { A, B } enum T { A, B, @KafkaUnknown U }";
         assertRejected("add the line `\"B\"` to the names of shop.Order.S", clean(), order("0", "S s, T t", added));
         editLock("as enum\n", "as enum\n    \"B\"\n");
-        release(order("0", "S s, T t", added));
+        release(order("0", "S s, T t", added), ENUM_CLOSED + " t");
     }
 
     @Test
@@ -55,8 +55,8 @@ class LockedNamesTest extends OrderFixture {
     void aFieldCanBeRetiredWithAFirstDefault() throws IOException {
         String type = "enum S { A, B }";
         release(order("0", "S s", type));
-        assertRejected("give it a `defaultValue` and write `versions = \"0\"`", clean(), order("0", "", type));
-        release(order("0-1", "@(versions = \"0\", defaultValue = \"A\") S s", type));
+        assertRejected("defaultValue = \"A\") String s", clean(), order("0", "", type));
+        release(order("0-1", "@(versions = \"0\", defaultValue = \"A\") S s", type), VERSION_NEW);
         assertRejected(
                 "The default of s", clean(), order("0-1", "@(versions = \"0\", defaultValue = \"B\") S s", type));
     }

@@ -30,7 +30,8 @@ class LockedSetsTest extends OrderFixture {
                 order(
                         "0-1",
                         "Set<R> r",
-                        "record R(int a, @(tag = 0) int b, @(versions = \"1+\") int c, @(versions = \"1+\", tag = 1) int d) {}"));
+                        "record R(int a, @(tag = 0) int b, @(versions = \"1+\") int c, @(versions = \"1+\", tag = 1) int d) {}"),
+                VERSION_NEW);
     }
 
     @Test

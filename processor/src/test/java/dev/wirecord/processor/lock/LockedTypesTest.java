@@ -72,6 +72,9 @@ class LockedTypesTest extends OrderFixture {
                 : Stream.of("A", "B", "C", "D", "E", "F", "G", "H")
                         .map(name -> "[LockRenamed] Field " + name + " is now " + name + suffix);
         Stream<String> changes = Stream.of(
+                "[LockMeaning] a" + suffix + " accepted any value",
+                "[LockMeaning] c" + suffix + " was a plain value",
+                "[LockMeaning] f" + suffix + " is now empty where the wire has -1",
                 "[LockBytesChange] b" + suffix + " became a KafkaError",
                 "[LockBytesChange] g" + suffix + " became a Map");
         release(typed, Stream.concat(renames, changes).toArray(String[]::new));
@@ -101,10 +104,10 @@ class LockedTypesTest extends OrderFixture {
             throws IOException {
         release(with(typed + " c"));
         assertRejected(error, clean(), with(other + " c"));
-        release(with(plain + " renamed"), "[LockRenamed] Field C is now Renamed");
-        release(order("0-1", plain + " c", TYPES), "[LockRenamed] Field Renamed is now C");
+        release(with(plain + " renamed"), "[LockRenamed] Field C is now Renamed", MEANING);
+        release(order("0-1", plain + " c", TYPES), "[LockRenamed] Field Renamed is now C", VERSION_NEW);
         assertRejected(error, clean(), order("0-1", other + " c", TYPES));
-        release(order("0-1", typed + " c", TYPES));
+        release(order("0-1", typed + " c", TYPES), MEANING);
     }
 
     @ParameterizedTest
@@ -121,20 +124,23 @@ class LockedTypesTest extends OrderFixture {
         release(with(before + " a"));
         String log = clean().compile(with(after + " a"));
         assertTrue(log.contains(error) && log.contains("1 error"), log);
-        assertTrue(log.contains("end it with `versions = \"0\"` and add another with `versions = \"1+\"`"), log);
-        release(order("0-1", "@(versions = \"0\") " + before + " a, @(versions = \"1+\") " + after + " b", TYPES));
+        assertTrue(log.contains("also add `@KafkaField(versions = \"1+\") " + after + " newA`"), log);
+        release(order("0-1", before + " a, @(versions = \"1+\") " + after + " newA", TYPES), VERSION_NEW);
     }
 
     @Test
-    void adviceForFieldsWithoutADefaultCompiles() throws IOException {
+    void fieldsWithoutADefaultGetTheirOwnAdvice() throws IOException {
         release(with("Pay a, Size b"));
         assertRejected("every version needs it", clean(), with("Size b"));
-        assertRejected("keep it and add an Optional field with `versions = \"1+\"`", clean(), with("int a, Size b"));
-        assertRejected("an Optional with `absent = \"0\"` and `versions = \"0\"`", clean(), with("Pay a"));
-        release(order(
-                "0-1",
-                "Pay a, @(absent = \"0\", versions = \"0\") Optional<Size> b, @(versions = \"1+\") OptionalInt c",
-                TYPES));
+        assertRejected("also add `@KafkaField(versions = \"1+\") int newA`", clean(), with("int a, Size b"));
+        assertRejected("Retired(@KafkaField(after = \"a\", defaultValue = \"1\") byte b)", clean(), with("Pay a"));
+        release(
+                order(
+                        "0-1",
+                        "Pay a, @(absent = \"0\", versions = \"0\") Optional<Size> b, @(versions = \"1+\") OptionalInt c",
+                        TYPES),
+                VERSION_NEW,
+                "[LockMeaning] b is now empty where the wire has 0");
     }
 
     @ParameterizedTest
@@ -158,7 +164,6 @@ class LockedTypesTest extends OrderFixture {
             @(absent = "-1") OptionalLong a                 | @(nullable = "0+", absent = "-1") Long a
             Optional<DayOfWeek> a                           | @(nullable = "0+") DayOfWeek a
             List<String> a                                  | String[] a
-            byte[] a                                        | @(adapter = LongText.class) String a
             int orderId                                     | int order_id
             """)
     void typesWithEqualBytesAreInterchangeable(String one, String other) throws IOException {
@@ -174,7 +179,8 @@ class LockedTypesTest extends OrderFixture {
             @(adapter = ExactInstant.class) Instant a       | LocalDateTime a
             OffsetDateTime a                                | ZonedDateTime a
             LocalTime a                                     | Duration a
-            String a                                        | @(adapter = LongText.class) String a
+            @(flexible = "none") String a                   | @(flexible = "none", adapter = LongText.class) String a
+            @(adapter = LongText.class) String a            | String a
             """)
     void typesWithOtherBytesOrMeaningsAreRejected(String released, String edited) throws IOException {
         release(order("0", released, ""));
@@ -190,7 +196,7 @@ class LockedTypesTest extends OrderFixture {
         Files.writeString(lock(), "shop.Order: data, versions 0, flexible 0+\n  A int32 0+ tag 0 in none\n");
         assertCompiles(clean("-Awirecord.lock.mode=check"), order("0-1", true, tagged, ""));
 
-        release(order("0-1", tagged, ""));
+        release(order("0-1", tagged, ""), VERSION_NEW);
         assertLockContains("  A int32 0+ tag 0 in 1+\n");
     }
 }

@@ -58,6 +58,12 @@ abstract class OrderFixture extends LockFixture {
         return codec(workspace);
     }
 
+    /** Updates the lock as {@link #release} does, but compiles no classes, which is faster. */
+    void edit(JavaFileObject order, String... notes) throws IOException {
+        assertNotes(List.of(notes), clean("-proc:only"), order);
+        assertCompiles(clean("-Awirecord.lock.mode=check", "-proc:only"), order);
+    }
+
     @SuppressWarnings("unchecked") // the record is unknown at compile time
     static MessageCodec<Object> codec(Workspace workspace) {
         ClassLoader loader = workspace.classLoader();

@@ -59,7 +59,8 @@ class RetiredFieldsTest extends OrderFixture {
 
     @Test
     void adviceForADeletedLastTagKeepsStoredData() throws Exception {
-        assertRejected("unchanged into a nested `@KafkaRetired", clean(), order("0", DISCOUNT, ""));
+        assertRejected(
+                "`@KafkaRetired record Retired(@KafkaField(tag = 1) int tip) {}`", clean(), order("0", DISCOUNT, ""));
         assertEquals("Order[discount=50]", readStored(retiring(DISCOUNT, TIP), retired("tip")));
     }
 
@@ -83,8 +84,9 @@ class RetiredFieldsTest extends OrderFixture {
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
         retireTip();
         assertRejected("Write another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
-        String[] notes =
-                retired.contains("OldTip") ? new String[] {"[LockRenamed] Field Tip is now OldTip"} : new String[0];
+        String[] notes = retired.contains("OldTip")
+                ? new String[] {TAG_DROPPED, "[LockRenamed] Field Tip is now OldTip"}
+                : new String[] {TAG_DROPPED};
         assertEquals(
                 "Order[discount=50, tip=0]",
                 readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip"), notes));
@@ -93,7 +95,7 @@ class RetiredFieldsTest extends OrderFixture {
     @Test
     void retiredFieldKeepsItsCodesWithoutFreezingTheEnum() throws IOException {
         String live = DISCOUNT + ", " + TIP;
-        release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"));
+        release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"), TAG_DROPPED);
         release(
                 order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"),
                 retired("s"));
@@ -123,7 +125,7 @@ class RetiredFieldsTest extends OrderFixture {
     @Test
     void retiringDoesNotHideAChangedJavaType() throws IOException {
         String live = DISCOUNT + ", " + TIP;
-        release(order("0", live + ", @(tag = 2) double rate", ""));
+        release(order("0", live + ", @(tag = 2) double rate", ""), TAG_DROPPED);
         release(retiring(live, "@(tag = 2) float rate"), retired("rate"));
         assertRejected("[LockJavaType]", clean(), order("0", live + ", @(tag = 2) float rate", ""));
     }
@@ -136,7 +138,10 @@ class RetiredFieldsTest extends OrderFixture {
                 record Money(@(versions = "0") int dollars, @(versions = "1+") int cents) {}
                 record Part(%s, TaggedFields rest) {}
                 """;
-        release(order("0-1", live + ", @(tag = 2) Part part", "record Part(int a, TaggedFields rest) {}"));
+        release(
+                order("0-1", live + ", @(tag = 2) Part part", "record Part(int a, TaggedFields rest) {}"),
+                TAG_DROPPED,
+                VERSION_NEW);
         release(order("0-1", live, retired.formatted("int a")), retired("part"));
 
         assertRejected("[LockTagLayout]", clean(), order("0-1", live, retired.formatted("int a, @(tag = 0) Money m")));

@@ -40,20 +40,20 @@ class TagLayoutTest extends OrderFixture {
                 clean(),
                 order("0-1", components.replace("%s", ""), TYPES));
 
-        release(order("0-2", components.replace("%s", "versions = \"2+\", "), TYPES));
+        release(order("0-2", components.replace("%s", "versions = \"2+\", "), TYPES), VERSION_NEW);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"@(tag = 0) Same", "@(tag = 0) Later", "@(versions = \"1+\", tag = 0) Moved"})
     void aTagWithOneLayoutInTheLockedVersionsIsAccepted(String component) throws IOException {
         release(order("0-1", "TaggedFields rest", TYPES));
-        release(order("0-2", component + " tip, TaggedFields rest", TYPES));
+        release(order("0-2", component + " tip, TaggedFields rest", TYPES), VERSION_NEW);
     }
 
     @Test
     void anyLayoutIsAcceptedIfNoReleaseKeptUnknownTags() throws IOException {
         release(order("0-1", "int id", TYPES));
-        release(order("0-1", "int id, @(tag = 0) Money tip, TaggedFields rest", TYPES));
+        release(order("0-1", "int id, @(tag = 0) Money tip, TaggedFields rest", TYPES), TAG_DROPPED);
     }
 
     @Test
@@ -104,7 +104,9 @@ class TagLayoutTest extends OrderFixture {
                         "@(tag = 0) Part part, @(tag = 1, absent = \"NaN\") OptionalDouble rate",
                         "record Part(int a, @(versions = \"1+\", defaultValue = \"NaN\") double b) {}"),
                 "[LockBytesChange] rate has NaN in its default",
-                "[LockBytesChange] b has NaN in its default");
+                "[LockBytesChange] b has NaN in its default",
+                TAG_DROPPED,
+                VERSION_NEW);
     }
 
     @Test

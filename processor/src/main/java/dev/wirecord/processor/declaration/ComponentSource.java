@@ -1,0 +1,111 @@
+package dev.wirecord.processor.declaration;
+
+import dev.wirecord.annotation.KafkaField;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeMirror;
+
+/** The source text of a record component, which advice edits and prints for the user to paste. Immutable. */
+public final class ComponentSource {
+
+    // Compilers list attributes in different orders.
+    private static final List<String> FIRST = List.of("after", "versions", "tag", "tagged", "nullable");
+    private static final Comparator<String> ORDER = Comparator.<String>comparingInt(
+                    name -> FIRST.contains(name) ? FIRST.indexOf(name) : FIRST.size())
+            .thenComparing(Comparator.naturalOrder());
+
+    private final Map<String, String> attributes = new TreeMap<>(ORDER);
+    private final String type;
+    private final String name;
+
+    private ComponentSource(Map<String, String> attributes, String type, String name) {
+        this.attributes.putAll(attributes);
+        this.type = type;
+        this.name = name;
+    }
+
+    /** Returns a component without {@code @KafkaField}. */
+    public static ComponentSource of(String type, String name) {
+        return new ComponentSource(Map.of(), type, name);
+    }
+
+    /** Returns a component as it is declared, with the simple names of its types. */
+    public static ComponentSource of(FieldDeclaration field) {
+        Map<String, String> attributes = new TreeMap<>();
+        AnnotationReader.of(field.anchor().element(), KafkaField.class)
+                .values()
+                .forEach((attribute, value) -> attributes.put(attribute, literal(value)));
+        String type = TypeNames.simple(field.type().name()).strip();
+        return new ComponentSource(attributes, type, field.component().replaceFirst(".*\\.", ""));
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public boolean has(String attribute) {
+        return attributes.containsKey(attribute);
+    }
+
+    /** Returns a copy with an attribute whose value is a Java expression. */
+    public ComponentSource with(String attribute, Object expression) {
+        ComponentSource copy = new ComponentSource(attributes, type, name);
+        copy.attributes.put(attribute, expression.toString());
+        return copy;
+    }
+
+    /** Returns a copy with an attribute whose value is a string. */
+    public ComponentSource withText(String attribute, Object text) {
+        return with(attribute, literal(text.toString()));
+    }
+
+    public ComponentSource without(String... removed) {
+        ComponentSource copy = new ComponentSource(attributes, type, name);
+        List.of(removed).forEach(copy.attributes::remove);
+        return copy;
+    }
+
+    public ComponentSource withName(String newName) {
+        return new ComponentSource(attributes, type, newName);
+    }
+
+    /** Returns a copy whose type is an {@code Optional} of this one, which must not be a primitive. */
+    public ComponentSource asOptional() {
+        return new ComponentSource(attributes, "Optional<" + type.replaceAll(" ?@\\w+ ", "") + ">", name);
+    }
+
+    private static String literal(Object value) {
+        if (value instanceof TypeMirror type) {
+            return TypeNames.simple(type) + ".class";
+        }
+        if (value instanceof VariableElement constant) {
+            return TypeNames.simple(constant.asType()) + "." + constant.getSimpleName();
+        }
+        if (!(value instanceof String text)) {
+            return value.toString();
+        }
+        StringBuilder quoted = new StringBuilder("\"");
+        text.chars().forEach(c -> {
+            if (Character.isISOControl(c)) {
+                // Octal, because javac takes the Unicode escape of a line feed for the end of the line.
+                quoted.append(String.format(Locale.ROOT, "\\%03o", c));
+            } else {
+                quoted.append(c == '"' || c == '\\' ? "\\" : "").append((char) c);
+            }
+        });
+        return quoted.append('"').toString();
+    }
+
+    @Override
+    public String toString() {
+        String annotation = attributes.entrySet().stream()
+                .map(attribute -> attribute.getKey() + " = " + attribute.getValue())
+                .collect(Collectors.joining(", ", "@KafkaField(", ") "));
+        return (attributes.isEmpty() ? "" : annotation) + type + " " + name;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.schema.Versions;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What the checks of one message share.
+ *
+ * @param locked the message's block
+ * @param added the versions that this build adds or changes, whose new fields get their notes now
+ * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
+ */
+record Comparison(
+        LockedMessage locked,
+        Versions added,
+        LockAdvice advice,
+        RestoreAdvice restoreAdvice,
+        Predicate<String> classExists,
+        Diagnostics diagnostics) {
+
+    /** Returns the locked versions. */
+    Versions versions() {
+        return locked.versions();
+    }
+
+    /**
+     * Reports a rejected edit, and appends how to unlock it if it was never released.
+     *
+     * @param affected the versions that the edit changes
+     */
+    void reject(SourceAnchor anchor, Versions affected, LockProblem problem, Object... facts) {
+        Object[] all = Stream.concat(Stream.of(facts), Stream.of(advice.startAgain(affected)))
+                .toArray();
+        diagnostics.report(anchor, problem, all);
+    }
+
+    void reject(FieldSite site, LockProblem problem, Object... facts) {
+        reject(site.anchor(), site.versions(), problem, facts);
+    }
+
+    void note(SourceAnchor anchor, LockProblem problem, Object... facts) {
+        diagnostics.report(anchor, problem, facts);
+    }
+}

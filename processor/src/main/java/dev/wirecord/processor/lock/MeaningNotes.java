@@ -1,0 +1,107 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.lock.JavaFacts.Trait;
+import dev.wirecord.schema.Versions;
+
+/** Prints the notes for accepted edits of a locked field that only its author can judge. */
+final class MeaningNotes {
+
+    private static final String REVERT = ", revert the wire lock and add a new field instead";
+
+    private final Comparison comparison;
+    private final FieldSite site;
+    private final LockedMeaning locked;
+    private final LockedMeaning now;
+    private final JavaFacts released;
+    private final JavaFacts declared;
+
+    MeaningNotes(Comparison comparison, FieldSite site) {
+        this.comparison = comparison;
+        this.site = site;
+        this.locked = site.pair().locked().meaning();
+        this.now = site.pair().now().meaning();
+        this.released = site.releasedFacts();
+        this.declared = site.declaredFacts();
+    }
+
+    /** Prints the notes; {@code whole} is the field in all of its versions, locked or not. */
+    void check(LockedField whole) {
+        if (site.becameLongText()) {
+            note(
+                    "is now LongText, but released programs read it as a string of at most 32,767 bytes",
+                    "Upgrade all readers before longer text is written; the exported schema now has `bytes`");
+        } else if (!JavaFacts.isStrict(locked.kind()) && !JavaFacts.isStrict(now.kind())) {
+            checkKind();
+        }
+        boolean hadAbsent = !locked.absent().isEmpty() && !(locked.kind() == Kind.PLAIN && released.has(Trait.PLAIN));
+        if (!now.absent().isEmpty() && !hadAbsent) {
+            note(
+                    "is now empty where the wire has " + now.absent() + ", and writes that when it is empty",
+                    "If stored values or released programs use it as an ordinary value, or reject it" + REVERT);
+        }
+        if (comparison.locked().isResponse()) {
+            checkResponse(whole);
+        }
+    }
+
+    private void checkKind() {
+        boolean wasPlain = locked.kind() == Kind.PLAIN || released.has(Trait.PLAIN);
+        if (now.kind() == Kind.ENUM) {
+            if (!declared.has(Trait.OPEN) && (wasPlain || released.has(Trait.OPEN))) {
+                note(
+                        "accepted any value, and is now an enum that rejects or loses the values that are not constants",
+                        "If stored values or released programs may have such values, wrap it in `OpenEnum<...>`");
+            }
+        } else if (wasPlain && now.kind() != Kind.PLAIN) {
+            note(
+                    "was a plain value, and is now read as " + describe(now),
+                    "If stored values or released programs have anything else" + REVERT);
+        } else if (declared.has(Trait.PLAIN) && !released.has(Trait.PLAIN) && !released.has(Trait.OPEN)) {
+            note(
+                    "is now a plain value, but released programs still read it as " + describe(locked),
+                    "If it will hold anything else" + REVERT);
+        }
+    }
+
+    private static String describe(LockedMeaning meaning) {
+        Kind kind = meaning.kind();
+        if (kind == Kind.PLAIN) {
+            return "an optional that is empty at " + meaning.absent();
+        }
+        if (kind.isTimeInteger()) {
+            return kind.unit();
+        }
+        return kind == Kind.ENUM ? "an enum" : kind.isJson() ? "JSON" : "UTF-8 text";
+    }
+
+    /** Reports values that a handler can now return, but that cannot be sent to the clients of a locked version. */
+    private void checkResponse(LockedField whole) {
+        LockedField field = site.pair().locked();
+        boolean isSometimesAbsent = !field.versions().contains(site.scope().versions());
+        if (isSometimesAbsent && released.has(Trait.IGNORABLE) && !declared.has(Trait.IGNORABLE)) {
+            comparison.note(
+                    site.anchor(),
+                    LockProblem.LOCK_OLD_CLIENTS,
+                    site.label(),
+                    "is no longer ignorable",
+                    "sets it",
+                    "Restore `ignorable = true`, unless those clients must get an error");
+        }
+        Versions added = comparison.added().intersect(whole.versions());
+        if (field.nullable().isNone() && whole.nullable().intersects(added)) {
+            comparison.note(
+                    site.anchor(),
+                    LockProblem.LOCK_OLD_CLIENTS,
+                    site.label(),
+                    "is nullable only from version " + whole.nullable().lowest(),
+                    "returns null",
+                    "Return null only for requests of that version or later");
+        }
+    }
+
+    private void note(String what, String check) {
+        comparison.note(site.anchor(), LockProblem.LOCK_MEANING, site.label(), what, check);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.LockProblem;
+
+/** Prints the notes for accepted new fields that can surprise stored values or released programs. */
+final class NewFieldNotes {
+
+    private final Comparison comparison;
+    private final StructDeclaration struct;
+    private final StructScope scope;
+
+    NewFieldNotes(Comparison comparison, StructSite owner) {
+        this.comparison = comparison;
+        this.struct = owner.declaration();
+        this.scope = owner.scope();
+    }
+
+    /** Checks a new tag of locked versions. */
+    void checkTag(FieldDeclaration field, LockedField now) {
+        checkNanDefault(field, now);
+        // In a set the tag is an error, and a new sealed case is checked with the codes.
+        if (scope.set() == null && !struct.synthetic()) {
+            checkKept(field);
+            checkAbsence(field, now);
+        }
+    }
+
+    /** Checks a field that no locked version has. */
+    void checkInNewVersion(FieldDeclaration field, LockedField now) {
+        if (scope.omittable()) {
+            checkNanDefault(field, now);
+        }
+        if (!struct.synthetic()) {
+            checkAbsence(field, now);
+        }
+    }
+
+    void checkNanDefault(FieldDeclaration field, LockedField now) {
+        if (hasNanDefault(now)) {
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_BYTES_CHANGE,
+                    field.component(),
+                    "has NaN in its default, and a tagged field with such a default is always written");
+        }
+    }
+
+    private static boolean hasNanDefault(LockedField field) {
+        return field.defaultText().equals("NaN")
+                || (!field.isEmptyByDefault() && field.fields().stream().anyMatch(NewFieldNotes::hasNanDefault));
+    }
+
+    /** Reports a new tag of a stored value that is lost when a released program rewrites the value. */
+    private void checkKept(FieldDeclaration field) {
+        boolean keepsNow = !struct.taggedFields().isEmpty();
+        if (comparison.locked().isStored() && !scope.retired() && !(keepsNow && scope.keepsTags())) {
+            String record = struct.className().simpleName();
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_TAG_DROPPED,
+                    field.component(),
+                    record,
+                    keepsNow ? "" : ", and add `TaggedFields unknown` to " + record + ", which keeps its bytes");
+        }
+    }
+
+    /** Reports what happens where the field is absent: in stored values, and for released peers. */
+    private void checkAbsence(FieldDeclaration field, LockedField now) {
+        if (scope.retired()) {
+            return;
+        }
+        if (NewFields.hasConvertedDefault(field)) {
+            comparison.note(
+                    field.anchor(), LockProblem.LOCK_DEFAULT_CONVERTED, field.component(), NewFields.fix(field, now));
+        } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
+            comparison.note(
+                    field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
+        }
+        if (comparison.locked().isResponse()
+                && !field.ignorable()
+                && !now.versions().contains(scope.versions())) {
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_OLD_CLIENTS,
+                    field.component(),
+                    "is new in version " + now.versions().lowest() + " and not ignorable",
+                    "sets it",
+                    scope.set() == null
+                            ? "Add `ignorable = true`, unless those clients must get an error"
+                            : "Set it only for requests of that version or later");
+        }
+    }
+}

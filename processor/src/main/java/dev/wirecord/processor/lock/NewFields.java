@@ -1,0 +1,61 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.processor.conversion.UserConversion;
+import dev.wirecord.processor.declaration.ComponentSource;
+import dev.wirecord.processor.declaration.FieldDeclaration;
+
+/** Finds the defaults that are unsafe for a new field, which every stored value lacks, and corrects its declaration. */
+final class NewFields {
+
+    private NewFields() {}
+
+    /** Returns whether a wrapper or adapter gets a default that the author has not chosen, and may reject it. */
+    static boolean hasConvertedDefault(FieldDeclaration field) {
+        if (field.defaultValue().written()
+                || field.type().isOptional()
+                || "null".equals(field.defaultValue().value())) {
+            return false;
+        }
+        return field.type().conversion() instanceof UserConversion
+                || (field.struct() != null
+                        && !field.type().isArray()
+                        && field.struct().components().stream().anyMatch(NewFields::hasConvertedDefault));
+    }
+
+    /** Returns whether the field is nullable, but has the empty default of its type. */
+    static boolean hasImplicitNonNullDefault(FieldDeclaration field, LockedField now) {
+        return now.nullable().contains(now.versions())
+                && !now.defaultText().equals("null")
+                && !now.type().equals("records")
+                && !field.defaultValue().written();
+    }
+
+    /** Returns the component with a default that every stored value can have, in whichever versions it is added. */
+    static ComponentSource withSafeDefault(FieldDeclaration field, LockedField now) {
+        ComponentSource source = ComponentSource.of(field);
+        if (field.type().isPrimitive()) {
+            return source;
+        }
+        if (field.type().isOptional()) {
+            return field.type().conversion().isNullWhenEmpty() && source.has("nullable")
+                    ? source.withText("nullable", "0+")
+                    : source.without("nullable");
+        }
+        if (source.has("nullable") && !field.nullable().value().equals("none")) {
+            source = source.withText("nullable", "0+");
+            return source.has("defaultValue") || now.type().equals("records")
+                    ? source
+                    : source.withText("defaultValue", "null");
+        }
+        return now.hasValidDefault() && !hasConvertedDefault(field)
+                ? source
+                : source.asOptional().without("nullable", "defaultValue");
+    }
+
+    /** Returns the advice for a field whose default has a note. */
+    static String fix(FieldDeclaration field, LockedField now) {
+        return field.type().isPrimitive()
+                ? "give it a valid `defaultValue`"
+                : "write `" + withSafeDefault(field, now) + "`";
+    }
+}

@@ -1,0 +1,38 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.schema.Versions;
+
+/**
+ * The first version after the locked ones, in which advice puts what those cannot have.
+ *
+ * @param declared the versions of the record, which may already include it
+ */
+record NextVersion(LockedMessage block, Versions declared) {
+
+    /** Returns the open range that starts at it. */
+    Versions versions() {
+        return Versions.from(number());
+    }
+
+    /** Returns the clause that tells the user to declare it, unless the record does. */
+    String raise() {
+        return declared.contains(number())
+                ? ""
+                : ", and raise the " + (block.isStored() ? "message" : "API") + " to `versions = \""
+                        + Versions.range(declared.lowest(), number()) + "\"`";
+    }
+
+    /** Returns whether a locked field has ended before the last locked version. */
+    boolean lacks(LockedField field, StructSite owner) {
+        return lacks(owner.scope()) || !field.versions().contains(number() - 1);
+    }
+
+    /** Returns whether a struct is no longer used in the last locked version. */
+    boolean lacks(StructScope scope) {
+        return !scope.versions().contains(number() - 1);
+    }
+
+    private int number() {
+        return block.versions().highest() + 1;
+    }
+}

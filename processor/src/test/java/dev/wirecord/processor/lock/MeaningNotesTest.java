@@ -1,0 +1,117 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.MessageCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HexFormat;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the accepted edits of a locked field in both directions, and which of them get a note. */
+@Tag("slow")
+@Tag("core")
+class MeaningNotesTest extends OrderFixture {
+
+    private static final String TYPES = """
+            enum Status { #0 NEW }
+            enum Lenient { #0 NEW, @KafkaUnknown OTHER }
+            @KafkaValue record Cents(int value) {}
+            """;
+
+    private static JavaFileObject with(String type) {
+        return order("0", type + " a", TYPES);
+    }
+
+    private static String[] notes(String text) {
+        return text.equals("-") ? new String[0] : new String[] {MEANING + " " + text};
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            long                      | Instant                            | a was a plain value, and is now read as milliseconds since 1970 | a is now a plain value
+            long                      | LocalTime                          | a was a plain value, and is now read as nanoseconds since midnight | a is now a plain value
+            int                       | LocalDate                          | a was a plain value, and is now read as days | a is now a plain value
+            Set<Long>                 | Set<Instant>                       | a was a plain value | a is now a plain value
+            Map<String, Long>         | Map<String, Duration>              | the value of a was a plain value | the value of a is now a plain value
+            byte[]                    | @(adapter = LongText.class) String | a was a plain value, and is now read as UTF-8 text | a is now a plain value
+            byte                      | Status                             | a accepted any value | a is now a plain value
+            byte                      | Lenient                            | a accepted any value | a is now a plain value
+            String                    | DayOfWeek                          | a accepted any value | a is now a plain value
+            byte                      | OpenEnum<Status>                   | - | -
+            Status                    | OpenEnum<Status>                   | - | a accepted any value
+            Lenient                   | OpenEnum<Lenient>                  | - | a accepted any value
+            @(defaultValue = '-1') int | @(absent = '-1') OptionalInt      | a is now empty where the wire has -1 | a is now a plain value
+            int                       | @(absent = '-1') OptionalInt       | a is now empty where the wire has -1 | a is now a plain value
+            @(nullable = '0+') String | Optional<String>                   | - | -
+            int                       | Cents                              | - | -
+            List<String>              | Collection<String>                 | - | -
+            @(defaultValue = '3') int | @(defaultValue = '5') int          | - | -
+            """)
+    void printsANoteEachTimeTheMeaningChanges(String one, String other, String forward, String backward)
+            throws IOException {
+        assertCompiles(clean("-proc:only"), with(one));
+        edit(with(other), notes(forward));
+        edit(with(one), notes(backward));
+        edit(with(other), notes(forward));
+    }
+
+    @Test
+    void lockOfFormat2GetsNoNoteForAnEarlierEdit() throws IOException {
+        Files.writeString(
+                lock(), "format 2\nshop.Order: data, versions 0, flexible 0+\n  A int64 0+ as epoch-millis\n");
+
+        release(with("long"));
+
+        assertLockContains("  A int64 0+ plain as epoch-millis\n");
+        release(with("Instant"), MEANING);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            @(name = 'A') String                                      | 0000 04746561 00
+            @(nullable = '0+') String                                 | 0000 00 00
+            @(name = 'A') List<String>                                | 0000 02 04746561 00
+            @(tag = 0) String                                         | 0000 01 00 04 04746561
+            """)
+    void stringBecomesLongTextWithEqualBytes(String type, String stored) throws IOException {
+        String expected = read(release(with(type)), stored).toString();
+
+        MessageCodec<Object> codec =
+                release(with(type.replace("@(", "@(adapter = LongText.class, ")), MEANING + " a is now LongText");
+
+        assertEquals(expected, read(codec, stored).toString());
+        assertEquals(
+                stored.replace(" ", ""), HexFormat.of().formatHex(codec.encodeWithVersion(read(codec, stored), 0)));
+    }
+
+    @Test
+    void stringBecomesLongTextOnlyIfAllOfItsVersionsAreFlexible() throws IOException {
+        String annotation = "@KafkaMessage(type = MessageType.DATA, versions = '0-1', flexible = '1+')";
+        String later = "@(versions = '1+', adapter = LongText.class) String b";
+        edit(withAnnotation(annotation, "String a, @(versions = '1+') String b", ""));
+
+        assertRejected(
+                "The type of a is locked as string",
+                clean(),
+                withAnnotation(annotation, "@(adapter = LongText.class) String a, " + later, ""));
+        edit(withAnnotation(annotation, "String a, " + later, ""), MEANING + " b is now LongText");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            @(tag = 0, defaultValue = '3') int a         | ``
+            @(versions = '1+', defaultValue = '3') int a | ``
+            @(tag = 0) Part part                         | record Part(@(defaultValue = '3') int a) {}
+            """)
+    void defaultThatALockedVersionUsesCannotChange(String components, String nested) throws IOException {
+        release(order("0-1", components, nested));
+
+        assertRejected(
+                "The default of a", clean(), order("0-1", components.replace('3', '5'), nested.replace('3', '5')));
+    }
+}

@@ -1,0 +1,27 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+import dev.wirecord.type.LongText;
+import java.time.Instant;
+import java.util.OptionalInt;
+
+class Input {
+
+    enum Status { @KafkaCode(0) NEW }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Order(
+ // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockMeaning/wire.lock is out of date for org.example.Input.Order. Compile without `-Awirecord.lock.mode=check`, and commit the file.
+            Instant expires,
+            //      ^ note [LockMeaning] expires was a plain value, and is now read as milliseconds since 1970. If stored values or released programs have anything else, revert the wire lock and add a new field instead.
+            long created,
+            //   ^ note [LockMeaning] created is now a plain value, but released programs still read it as milliseconds since 1970. If it will hold anything else, revert the wire lock and add a new field instead.
+            Status status,
+            //     ^ note [LockMeaning] status accepted any value, and is now an enum that rejects or loses the values that are not constants. If stored values or released programs may have such values, wrap it in `OpenEnum<...>`.
+            @KafkaField(absent = "-1")
+            OptionalInt count,
+            //          ^ note [LockMeaning] count is now empty where the wire has -1, and writes that when it is empty. If stored values or released programs use it as an ordinary value, or reject it, revert the wire lock and add a new field instead.
+            @KafkaField(adapter = LongText.class)
+            String note) {}
+            //     ^ note [LockMeaning] note is now LongText, but released programs read it as a string of at most 32,767 bytes. Upgrade all readers before longer text is written; the exported schema now has `bytes`.
+}
