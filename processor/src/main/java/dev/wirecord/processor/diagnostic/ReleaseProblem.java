@@ -16,6 +16,10 @@ public enum ReleaseProblem implements ProblemType {
             + "Restore the order of the fields, or delete the message from the released schemas."),
     RELEASED_FIELD_REMOVED("The released component %s matches no field of versions %s. "
             + "It stays in the record, but is no longer read or written."),
+    RELEASED_DRAFT_RENAMED(
+            "The released component %s now holds the field %s, which has its place in the draft version %s. "
+                    + "If that is a rename, remove `latestVersionUnstable` from the released copy of the request. "
+                    + "If it is another field, set the `versions` of %s to \"none\" in the released copy, so that the component rejects values."),
     RELEASED_MESSAGE_REMOVED(
             "The released message %s was deleted or retired. It stays as it was released, unless `exclude` names its file.");
 
@@ -32,6 +36,8 @@ public enum ReleaseProblem implements ProblemType {
 
     @Override
     public Kind kind() {
-        return this == RELEASED_FIELD_REMOVED || this == RELEASED_MESSAGE_REMOVED ? Kind.NOTE : Kind.ERROR;
+        return this == RELEASED_FIELD_REMOVED || this == RELEASED_DRAFT_RENAMED || this == RELEASED_MESSAGE_REMOVED
+                ? Kind.NOTE
+                : Kind.ERROR;
     }
 }

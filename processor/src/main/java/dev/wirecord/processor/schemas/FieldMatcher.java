@@ -49,13 +49,13 @@ final class FieldMatcher {
     static Map<String, FieldDeclaration> match(StructDeclaration released, StructDeclaration current, Versions shared) {
         FieldMatcher matcher = new FieldMatcher(released, current);
         // Names come first within a version, because a draft version may reorder its fields.
-        matcher.matchAll((old, now) ->
-                isSameName(old, now) && old.versions.intersect(now.versions).intersects(shared));
+        matcher.matchAll((old, now) -> isSameName(old.field, now.field)
+                && old.versions.intersect(now.versions).intersects(shared));
         each(shared).forEach(matcher::matchPositions);
         matcher.matchAll((old, now) -> old.tagged.intersect(now.tagged).intersects(shared)
                 && old.field.tag().value().equals(now.field.tag().value()));
         // Across versions they come last, because a new field may take the name of a renamed one.
-        matcher.matchAll(FieldMatcher::isSameName);
+        matcher.matchAll((old, now) -> isSameName(old.field, now.field));
         return matcher.matches;
     }
 
@@ -103,9 +103,9 @@ final class FieldMatcher {
         }
     }
 
-    private static boolean isSameName(Placed old, Placed now) {
-        return MemberNames.capitalised(old.field.name().value())
-                .equals(MemberNames.capitalised(now.field.name().value()));
+    static boolean isSameName(FieldDeclaration old, FieldDeclaration now) {
+        return MemberNames.capitalised(old.name().value())
+                .equals(MemberNames.capitalised(now.name().value()));
     }
 
     /** Treats all structs as one type: the record keeps its released name. */

@@ -53,8 +53,9 @@ final class MessageUpgrade {
         return upgrade.result(upgrade.newRecord(current.body(), message));
     }
 
-    /** Returns the successor of a released message. */
-    static ImportedMessage next(ImportedMessage released, MessageDeclaration current, Diagnostics diagnostics) {
+    /** Returns the successor of a released message, which had the versions {@code draft} as drafts. */
+    static ImportedMessage next(
+            ImportedMessage released, Versions draft, MessageDeclaration current, Diagnostics diagnostics) {
         StructDeclaration body = released.declaration().body();
         MessageUpgrade upgrade = new MessageUpgrade(current, body.className(), diagnostics);
         upgrade.members.putAll(released.members());
@@ -62,7 +63,29 @@ final class MessageUpgrade {
                 .forEach(struct ->
                         upgrade.recordNames.add(lowerCase(struct.className().simpleName())));
         upgrade.matcher.match(released.declaration(), current);
+        upgrade.matcher.matches().forEach(match -> upgrade.noteDraftRenames(match, draft));
         return upgrade.result(upgrade.releasedRecord(body));
+    }
+
+    /** Reports fields that were matched only by their place in a draft, where a field can also be replaced. */
+    private void noteDraftRenames(StructMatcher.Match match, Versions draft) {
+        for (FieldDeclaration field : match.current().fields()) {
+            FieldDeclaration old = match.fields().get(field.component());
+            if (old == null || FieldMatcher.isSameName(old, field)) {
+                continue;
+            }
+            Versions both =
+                    match.shared().intersect(FieldMatcher.versions(old)).intersect(FieldMatcher.versions(field));
+            if (!both.isNone() && draft.contains(both)) {
+                diagnostics.report(
+                        field.anchor(),
+                        ReleaseProblem.RELEASED_DRAFT_RENAMED,
+                        String.join(".", match.released().className().simpleNames()) + "." + old.component(),
+                        field.name().value(),
+                        both,
+                        old.name().value());
+            }
+        }
     }
 
     private ImportedMessage result(StructDeclaration body) {

@@ -5,6 +5,8 @@ import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.ReleaseProblem;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,11 +56,26 @@ public final class ReleasedMessages {
                 // A retired message has no codec and no builder, so it counts as deleted.
                 upgraded.add(deleted(old, diagnostics));
             } else {
-                upgraded.add(MessageUpgrade.next(old, message, diagnostics));
+                upgraded.add(MessageUpgrade.next(old, draftOf(old.declaration(), released), message, diagnostics));
             }
         }
         unmatched.values().forEach(old -> upgraded.add(deleted(old, diagnostics)));
         return upgraded;
+    }
+
+    /** Returns the versions of a released message that were drafts. Those of a response are its request's. */
+    private static Versions draftOf(MessageDeclaration message, List<ImportedMessage> release) {
+        boolean isResponse = message.type().value() == MessageType.RESPONSE;
+        return release.stream()
+                .map(ImportedMessage::declaration)
+                .filter(request -> request.latestVersionUnstable().value() && !isRetired(request))
+                .filter(request -> isResponse
+                        ? request.apiKey().value().equals(message.apiKey().value())
+                        : request.body().className().equals(message.body().className()))
+                .map(request ->
+                        Versions.from(Versions.parse(request.versions().value()).highest()))
+                .findFirst()
+                .orElse(Versions.NONE);
     }
 
     private static ImportedMessage deleted(ImportedMessage released, Diagnostics diagnostics) {

@@ -30,7 +30,7 @@ final class StructMatcher {
             Versions shared,
             Map<String, FieldDeclaration> fields) {}
 
-    private final Map<ClassName, Match> byReleased = new HashMap<>();
+    private final Map<ClassName, Match> byReleased = new LinkedHashMap<>();
     private final Map<ClassName, Match> byCurrent = new HashMap<>();
 
     /** Matches the structs of two releases of a message. */
@@ -66,6 +66,11 @@ final class StructMatcher {
                 match.fields.remove(field.component());
             }
         }
+    }
+
+    /** Returns the matches of all released records whose structs still exist. */
+    Collection<Match> matches() {
+        return byReleased.values();
     }
 
     /** Returns the match of a released record. One whose struct was deleted continues itself. */

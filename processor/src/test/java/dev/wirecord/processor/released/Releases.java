@@ -3,6 +3,7 @@ package dev.wirecord.processor.released;
 import static java.lang.reflect.Modifier.isPublic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.codec.CodecRegistry;
@@ -102,6 +103,14 @@ final class Releases {
             lost.removeAll(members(libraries.size() - 1));
             assertEquals(Set.of(), lost);
         }
+        return this;
+    }
+
+    /** Edits the released copy of a schema in the first release. */
+    Releases editFirstRelease(String name, String from, String to) throws IOException {
+        Path file = root.resolve("released/1.9/" + name + ".json");
+        assertTrue(Files.readString(file).contains(from), Files.readString(file));
+        Files.writeString(file, Files.readString(file).replace(from, to));
         return this;
     }
 
