@@ -2,11 +2,13 @@ package dev.wirecord.processor;
 
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.lock.WireLock;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,9 @@ final class LockSession {
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             addStableVersions(found, messages, earlier);
+        } else if (!output.isOfTests()) {
+            // Not an error, because modules and source sets can inherit the option with another module's lock.
+            diagnostics.report(anchor, LockProblem.LOCK_NOT_APPLIED, file, Collections.min(found.records()));
         }
     }
 

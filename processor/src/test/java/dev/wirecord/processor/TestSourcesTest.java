@@ -51,7 +51,13 @@ class TestSourcesTest {
         for (int i = 0; i < 2; i++) {
             assertEquals("", main.compile(message("org.example.Shipped", "int id")));
             String locked = Folders.text(folder.resolve("wire.lock"));
-            assertEquals("", test.compile(message("org.example.Probe", "int id")));
+            String log = test.compile(message("org.example.Probe", "int id"));
+            // Any other folder could be that of a module whose messages have moved.
+            assertTrue(
+                    tests.endsWith("jmh")
+                            ? log.contains("Note: [LockNotApplied]") && !log.contains("error")
+                            : log.isEmpty(),
+                    log);
             assertEquals(List.of("Probe", "Shipped"), messages(test));
             assertEquals(List.of("Shipped"), messages(main));
             assertEquals(locked, Folders.text(folder.resolve("wire.lock")));

@@ -71,6 +71,9 @@ public enum LockProblem implements ProblemType {
     LOCK_DRAFT_CHANGED(
             Kind.NOTE,
             "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in its old layout, and may misread it. If any are deployed, upgrade them before this version is written, and discard the values that were stored in it."),
+    LOCK_NOT_APPLIED(
+            Kind.NOTE,
+            "The messages of this compilation are not locked, because all blocks of %s belong to records on the class path, such as %s. If those records have moved, move their blocks to the wire lock of their module. Otherwise pass this module its own `-Awirecord.lock=<file>`."),
     LOCK_CONFLICT(
             "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other branch's edits are then checked against it."),
     LOCK_MERGED(

@@ -6,6 +6,7 @@ import static dev.wirecord.processor.fixture.Sources.source;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,21 @@ class CheckModeTest extends LockFixture {
                 .withOption(CHECK);
         assertCompiles(tests, UTIL);
         assertCompiles(tests, message("shop.Probe", "int id"));
+    }
+
+    @Test
+    void moduleWhoseMessagesHaveMovedIsToldThatItsLockIsOff() throws IOException {
+        Workspace model = clean();
+        JavaFileObject refund = message("shop.Refund", "long from, long to");
+        assertCompiles(model, message("shop.Order", "int id"));
+
+        assertNotes(List.of("[LockNotApplied]"), clean().with(model), refund);
+        assertNotes(
+                List.of("[LockNotApplied]"), clean("-Awirecord.lock.mode=check").with(model), refund);
+
+        Files.writeString(lock(), lockText().replaceFirst("(?s)shop.Order: .*", ""));
+        assertCompiles(clean().with(model), refund);
+        assertRejected("[LockFieldMoved]", clean().with(model), message("shop.Refund", "long to, long from"));
     }
 
     @Test

@@ -25,7 +25,8 @@ import javax.tools.StandardLocation;
 
 /**
  * A folder of {@code problems}. All of its sources are compiled together; a file {@code options} has a compiler option in
- * each line, in which <code>${folder}</code> is the folder, and <code>${modules}</code> where our modules are.
+ * each line, in which <code>${folder}</code> is the folder, <code>${modules}</code> where our modules are, and
+ * <code>${tests}</code> the same with the test classes.
  *
  * @param path where it is
  */
@@ -128,7 +129,9 @@ record ProblemFolder(Path path) {
             String here = path.toString().replace('\\', '/');
             Folders.text(file)
                     .lines()
-                    .map(option -> option.replace("${folder}", here).replace("${modules}", modules()))
+                    .map(option -> option.replace("${folder}", here)
+                            .replace("${modules}", modules())
+                            .replace("${tests}", modules() + File.pathSeparator + "target/test-classes"))
                     .forEach(options::add);
         }
         return options;
