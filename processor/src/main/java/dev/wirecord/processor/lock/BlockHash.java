@@ -1,10 +1,6 @@
 package dev.wirecord.processor.lock;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.wirecord.processor.model.Hashes;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +15,7 @@ import java.util.stream.Collectors;
 record BlockHash(String layout, String text) {
 
     static BlockHash of(LockedMessage block) {
-        return new BlockHash(digest(layout(block.fields())), digest(LockText.withoutHash(block)));
+        return new BlockHash(Hashes.sha256(layout(block.fields()), 4), Hashes.sha256(LockText.withoutHash(block), 4));
     }
 
     /** Returns the input of the layout hash. It is part of format 3, and must not change. */
@@ -36,14 +32,6 @@ record BlockHash(String layout, String text) {
                         field.defaultText(),
                         layout(field.fields())))
                 .collect(Collectors.joining("\n", "{", "}"));
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 4);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     @Override

@@ -1,10 +1,7 @@
 package dev.wirecord.processor.lock;
 
-import static dev.wirecord.processor.lock.LockLines.RANGE;
-
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
-import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -23,6 +20,8 @@ import java.util.stream.Collectors;
 
 /** Parses the field lines of one block. */
 final class FieldParser {
+
+    private static final String RANGE = LockLines.RANGE;
 
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"

@@ -2,7 +2,6 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
-import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.Versions;
 import java.util.EnumSet;
 import java.util.Objects;

@@ -31,20 +31,6 @@ record JavaFacts(
         }
     }
 
-    /** Properties of the latest declaration, in the order in which they are printed. */
-    enum Trait {
-        /** A field of a response is {@code ignorable}. */
-        IGNORABLE,
-        /** An enum is an {@code OpenEnum}. */
-        OPEN,
-        /** The type no longer has the locked meaning. A {@linkplain #isStrict strict} kind has this in {@code kind}. */
-        PLAIN;
-
-        String keyword() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
     JavaFacts {
         adapters = List.copyOf(adapters);
         traits = Set.copyOf(traits);

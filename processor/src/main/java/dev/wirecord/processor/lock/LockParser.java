@@ -1,7 +1,5 @@
 package dev.wirecord.processor.lock;
 
-import static dev.wirecord.processor.lock.LockLines.RANGE;
-
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.Versions;
 import java.util.SortedMap;
@@ -11,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** Parses all formats of the text that {@link LockText} prints. */
 final class LockParser {
+
+    private static final String RANGE = LockLines.RANGE;
 
     private static final Pattern FORMAT = Pattern.compile("format ([1-9][0-9]{0,8})");
 

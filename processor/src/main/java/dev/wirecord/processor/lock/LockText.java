@@ -100,7 +100,7 @@ final class LockText {
                         ? ""
                         : " " + facts.container().keyword());
         line.append(facts.keepsTags() ? " keeps-tags" : "");
-        Stream.of(JavaFacts.Trait.values()).filter(facts::has).forEach(trait -> line.append(" " + trait.keyword()));
+        Stream.of(Trait.values()).filter(facts::has).forEach(trait -> line.append(" " + trait.keyword()));
         // The meaning outlives the Java type that gave it.
         line.append(hasFacts && JavaFacts.isStrict(meaning.kind()) && facts.kind() == Kind.PLAIN ? " plain" : "");
         facts.adapters().forEach(adapter -> line.append(" adapter ").append(adapter));

@@ -5,7 +5,6 @@ import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.processor.conversion.AdapterNames;
-import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;

@@ -2,7 +2,6 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.declaration.ComponentSource;
-import dev.wirecord.processor.lock.JavaFacts.Container;
 import dev.wirecord.schema.Versions;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +77,7 @@ final class LockedSource {
     private static Optional<String> type(LockedField field, boolean isEvent, boolean isRetired) {
         JavaFacts facts = field.facts();
         boolean isPlain = facts.adapters().isEmpty()
-                && facts.container() == Container.LIST
+                && facts.container() == JavaFacts.Container.LIST
                 && field.meaning().absent().isEmpty();
         if (!isPlain && !isRetired) {
             return Optional.empty();

@@ -2,7 +2,6 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
-import dev.wirecord.processor.lock.JavaFacts.Trait;
 import dev.wirecord.schema.Versions;
 
 /** Prints the notes for accepted edits of a locked field that only its author can judge. */
