@@ -38,6 +38,11 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
      */
     public static final MessageCodec<MoveRequest> INSTANCE = new MoveRequestCodec();
 
+    /**
+     * Tells the processor whether the types in the message have changed since it wrote this.
+     */
+    static final String FINGERPRINT = "025bc7cfdcb0924a";
+
     private static final Broker[] DEFAULT_BROKER_PLACE = new Broker[1];
 
     private MoveRequestCodec() {

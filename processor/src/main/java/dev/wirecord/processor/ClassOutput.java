@@ -59,6 +59,16 @@ final class ClassOutput {
         }
     }
 
+    /** Returns when a file in an output location was last modified, or 0 if it does not exist. */
+    static long lastModified(ProcessingEnvironment environment, StandardLocation location, String path) {
+        try {
+            return environment.getFiler().getResource(location, "", path).getLastModified();
+        } catch (IOException | IllegalArgumentException e) {
+            // Eclipse's compiler finds only what exists, and javac rejects some characters of class names in a path.
+            return 0;
+        }
+    }
+
     /** Where the classes are; empty when they are not written to files. */
     Optional<Path> folder() {
         return folder;

@@ -53,10 +53,11 @@ public final class CodecProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedAnnotationTypes() {
-        return Stream.concat(
+        Set<String> own = Stream.concat(
                         MessageAnnotations.RECORD_ANNOTATIONS.stream(),
                         TypeAnnotations.ALL.stream().map(Class::getName))
                 .collect(Collectors.toSet());
+        return isInitialized() ? StaleCodecs.supportedAnnotations(processingEnv, own) : own;
     }
 
     @Override
@@ -68,7 +69,9 @@ public final class CodecProcessor extends AbstractProcessor {
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
         if (companions == null) {
-            companions = new CompanionWriter(processingEnv, compiled, writer());
+            ClassOutput output = new ClassOutput(processingEnv, CodecProcessor.class);
+            companions = new CompanionWriter(processingEnv, compiled, output, writer());
+            waiting.addAll(StaleCodecs.find(processingEnv, compiled, output));
         }
         reportStrays(round);
         checkTypeAnnotations(round);

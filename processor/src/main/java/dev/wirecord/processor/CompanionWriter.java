@@ -21,7 +21,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the companions of a record, its builder and its index, unless it already has classes with those names. */
 final class CompanionWriter {
@@ -29,24 +28,26 @@ final class CompanionWriter {
     private final ProcessingEnvironment environment;
     private final Elements elements;
     private final CompiledTypes compiled;
+    private final ClassOutput output;
     private final SourceWriter writer;
     private final Set<ClassName> seen = new HashSet<>();
     private final Set<String> withBuilder = new HashSet<>();
     private final List<StructModel> added = new ArrayList<>();
     private final List<StructModel> deferred = new ArrayList<>();
-    private @Nullable ClassOutput output;
 
-    CompanionWriter(ProcessingEnvironment environment, CompiledTypes compiled, SourceWriter writer) {
+    CompanionWriter(
+            ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output, SourceWriter writer) {
         this.environment = environment;
         this.elements = environment.getElementUtils();
         this.compiled = compiled;
+        this.output = output;
         this.writer = writer;
     }
 
     /** Adds a record, after the records inside it. Records of other modules get their companions there. */
     void add(StructModel struct) {
         TypeElement record = record(struct);
-        if (seen.add(struct.className()) && (compiled.has(record) || isInOutput(record))) {
+        if (seen.add(struct.className()) && (compiled.has(record) || output.has(record))) {
             added.add(struct);
         }
     }
@@ -129,7 +130,9 @@ final class CompanionWriter {
         if (existing == null) {
             return true;
         }
-        if (!compiled.has(record)) {
+        // The builder of a message with a stale codec constructs the defaults of its structs, so it is stale too.
+        if (!compiled.has(record)
+                && !StaleCodecs.find(environment, compiled, output).contains(record.toString())) {
             return false;
         }
         if (compiled.has(existing)) {
@@ -138,7 +141,7 @@ final class CompanionWriter {
         }
         // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
         return CompanionClasses.hasGeneratedShape(existing)
-                || (!isInOutput(existing) && !CompanionClasses.refersTo(existing, record));
+                || (!output.has(existing) && !CompanionClasses.refersTo(existing, record));
     }
 
     /** Returns the records inside a message whose builders the message's builder can return. */
@@ -161,13 +164,6 @@ final class CompanionWriter {
                 .filter(field -> field.struct() != null)
                 .forEach(field -> named.addAll(named(field.struct())));
         return named;
-    }
-
-    private boolean isInOutput(TypeElement type) {
-        if (output == null) {
-            output = new ClassOutput(environment, CodecProcessor.class);
-        }
-        return output.has(type);
     }
 
     private TypeElement record(StructModel struct) {

@@ -59,7 +59,10 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedAnnotationTypes() {
-        return isClosing() ? OtherProcessors.SHARED_ANNOTATIONS : MessageAnnotations.RECORD_ANNOTATIONS;
+        // When it closes, it claims what it supports, which must not include the annotations of others.
+        return isClosing()
+                ? OtherProcessors.SHARED_ANNOTATIONS
+                : StaleCodecs.supportedAnnotations(processingEnv, MessageAnnotations.RECORD_ANNOTATIONS);
     }
 
     @Override
@@ -75,13 +78,16 @@ public final class ProviderProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
+        int before = messages.size();
         if (lock == null) {
+            output = new ClassOutput(processingEnv, ProviderProcessor.class);
+            index = new MessageIndex(processingEnv, output);
+            messages.addAll(StaleCodecs.find(processingEnv, compiled, output));
             lock = new LockSession(processingEnv, compiled, reporter);
             export = new ExportSession(processingEnv, compiled, reporter);
         }
         lock.add(round);
         export.add(round);
-        int before = messages.size();
         MessageAnnotations.ALL.stream()
                 .flatMap(annotation -> round.getElementsAnnotatedWith(annotation).stream())
                 .map(Element::toString)
@@ -117,16 +123,8 @@ public final class ProviderProcessor extends AbstractProcessor {
                 .toList();
     }
 
-    private void openOutput() {
-        if (output == null) {
-            output = new ClassOutput(processingEnv, ProviderProcessor.class);
-            index = new MessageIndex(processingEnv, output);
-        }
-    }
-
     /** Lists those of the messages that no provider has. */
     private void writeProvider(List<ListedMessage> complete) {
-        openOutput();
         Diagnostics diagnostics = new Diagnostics();
         DistinctKeys.check(complete, diagnostics);
         ResponseVersionsCheck.check(
@@ -155,6 +153,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     /** Returns the messages that are in the folder and not in this compilation, unless their API key has moved. */
     private List<ListedMessage> earlier(List<ListedMessage> current) {
         return index.others(compiled).stream()
+                .filter(type -> !messages.contains(type.toString()))
                 .map(type -> ListedMessage.read(elements(), type))
                 .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, current))
                 .toList();
@@ -172,7 +171,6 @@ public final class ProviderProcessor extends AbstractProcessor {
         if (!isBroken && messages.size() > listed.size()) {
             List<ListedMessage> found = readMessages();
             if (found.stream().allMatch(ListedMessage::isComplete)) {
-                openOutput();
                 Diagnostics diagnostics = new Diagnostics();
                 lock.check(found, earlier(found), output, diagnostics);
                 print(diagnostics);

@@ -224,9 +224,12 @@ class LockTest {
 
     /** A compiler has no place in a class file, and the record may be of another module. */
     @Test
-    void aRecordOfAnotherCompilationIsNamed() {
-        compile(message("org.example.Way", "Part part"), source("org.example.Part", "public record Part(int id) {}"));
-        compile(source("org.example.Part", "public record Part(int id, int floor) {}"));
+    void aRecordOfAnotherCompilationIsNamed() throws IOException {
+        Workspace library = new Workspace(Files.createDirectory(folder.resolve("library")));
+        workspace.with(library);
+        assertEquals("", library.compile(source("org.example.Part", "public record Part(int id) {}")));
+        compile(message("org.example.Way", "Part part"));
+        assertEquals("", library.compile(source("org.example.Part", "public record Part(int id, int floor) {}")));
         String log = workspace.compile(message("org.example.Way", "Part part"));
         assertTrue(log.contains("[LockFieldNew] org.example.Part: floor is new"), log);
     }

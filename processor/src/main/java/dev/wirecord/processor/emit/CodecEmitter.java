@@ -7,6 +7,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.model.CodecFingerprint;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
@@ -57,6 +58,7 @@ public final class CodecEmitter {
                         .addModifiers(Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                         .initializer("new $T()", codec)
                         .build())
+                .addFields(fingerprint())
                 .addFields(defaults.fields())
                 .addMethod(constructor())
                 .addMethod(read())
@@ -69,6 +71,17 @@ public final class CodecEmitter {
                 .addMethods(accessors.methods())
                 .addTypes(SyntheticRecordEmitter.emit(message))
                 .addMethod(SchemaEmitter.emit(message));
+    }
+
+    private List<FieldSpec> fingerprint() {
+        if (CodecFingerprint.dependencies(message).isEmpty()) {
+            return List.of();
+        }
+        // Not private, which compilers would report as unused.
+        return List.of(FieldSpec.builder(String.class, CodecFingerprint.CONSTANT, Modifier.STATIC, Modifier.FINAL)
+                .addJavadoc("Tells the processor whether the types in the message have changed since it wrote this.\n")
+                .initializer("$S", CodecFingerprint.of(message))
+                .build());
     }
 
     private TypeName superclass() {

@@ -1,0 +1,101 @@
+package dev.wirecord.processor;
+
+import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.model.CodecFingerprint;
+import dev.wirecord.processor.model.MessageModel;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+import javax.tools.StandardLocation;
+
+/**
+ * Finds the messages of earlier compilations whose codecs must be generated again. Build tools do not know that a codec
+ * depends on the records and enums in its message, and a stale one can swap two components without any error.
+ */
+final class StaleCodecs {
+
+    /** The result for each compilation. Its processors must agree, although the first one changes the files. */
+    private static final Map<Elements, List<String>> FOUND = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final ProcessingEnvironment environment;
+    private final Elements elements;
+    private final CompiledTypes compiled;
+
+    private StaleCodecs(ProcessingEnvironment environment, CompiledTypes compiled) {
+        this.environment = environment;
+        this.elements = environment.getElementUtils();
+        this.compiled = compiled;
+    }
+
+    /**
+     * Returns the annotations for which a processor must run: all, if there are messages that can be stale. Otherwise
+     * only its own, because Gradle stops compiling a module incrementally once the processor has run in it.
+     */
+    static Set<String> supportedAnnotations(ProcessingEnvironment environment, Set<String> own) {
+        boolean hasMessages =
+                ClassOutput.lastModified(environment, StandardLocation.CLASS_OUTPUT, ClassOutput.SERVICE) > 0;
+        return hasMessages ? Set.of("*") : own;
+    }
+
+    /** Returns the names of the messages with a stale codec. The first call must be in the first round. */
+    static List<String> find(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output) {
+        List<String> stale = FOUND.get(environment.getElementUtils());
+        if (stale == null) {
+            stale = new MessageIndex(environment, output)
+                    .others(compiled).stream()
+                            .filter(new StaleCodecs(environment, compiled)::isStale)
+                            .map(TypeElement::toString)
+                            .toList();
+            FOUND.put(environment.getElementUtils(), stale);
+        }
+        return stale;
+    }
+
+    private boolean isStale(TypeElement type) {
+        // A processor may be about to generate the record again, and the compiler accepts its codec only once.
+        if (lastModified(StandardLocation.SOURCE_OUTPUT, ClassName.get(type).topLevelClassName(), ".java") > 0) {
+            return false;
+        }
+        MessagePipeline pipeline = new MessagePipeline(elements);
+        Optional<MessageModel> model = pipeline.run(type);
+        // An error must be reported. A missing type is left to the build tool, which recompiles the classes that use
+        // it.
+        return model.map(this::isStale).orElse(!pipeline.isUnresolved());
+    }
+
+    private boolean isStale(MessageModel message) {
+        List<ClassName> dependencies = CodecFingerprint.dependencies(message);
+        ClassName name = message.codecName();
+        TypeElement codec = elements.getTypeElement(name.canonicalName());
+        if (dependencies.isEmpty() || codec == null) {
+            return false;
+        }
+        // A compilation that failed has left a source that was never checked, and that javac prefers to the class.
+        if (!compiled.has(codec)
+                && lastModified(StandardLocation.SOURCE_OUTPUT, name, ".java")
+                        > lastModified(StandardLocation.CLASS_OUTPUT, name, ".class")) {
+            return true;
+        }
+        return ElementFilter.fieldsIn(codec.getEnclosedElements()).stream()
+                .filter(field -> field.getSimpleName().contentEquals(CodecFingerprint.CONSTANT))
+                .map(VariableElement::getConstantValue)
+                .findFirst()
+                .map(fingerprint -> !fingerprint.equals(CodecFingerprint.of(message)))
+                // Earlier releases wrote no fingerprint.
+                .orElseGet(() -> dependencies.stream()
+                        .anyMatch(type -> compiled.has(elements.getTypeElement(type.canonicalName()))));
+    }
+
+    private long lastModified(StandardLocation location, ClassName type, String extension) {
+        return ClassOutput.lastModified(
+                environment, location, type.canonicalName().replace('.', '/') + extension);
+    }
+}
