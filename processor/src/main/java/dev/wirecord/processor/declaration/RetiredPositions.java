@@ -1,7 +1,9 @@
 package dev.wirecord.processor.declaration;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,24 +39,29 @@ public final class RetiredPositions {
     }
 
     private static List<FieldDeclaration> placed(StructDeclaration struct) {
+        Map<String, List<FieldDeclaration>> followers = new HashMap<>();
+        for (FieldDeclaration field : struct.retired()) {
+            Optional.ofNullable(field.after().value())
+                    .flatMap(name -> name.isEmpty()
+                            ? Optional.of("")
+                            : predecessor(field, struct).map(FieldDeclaration::component))
+                    .ifPresent(before -> followers
+                            .computeIfAbsent(before, any -> new ArrayList<>())
+                            .add(field));
+        }
         List<FieldDeclaration> fields = new ArrayList<>();
-        struct.retired().stream()
-                .filter(field -> "".equals(field.after().value()))
-                .forEach(field -> addWithFollowers(field, struct, fields));
-        struct.components().forEach(field -> addWithFollowers(field, struct, fields));
+        addWithFollowers(followers.getOrDefault("", List.of()), followers, fields);
+        addWithFollowers(struct.components(), followers, fields);
         return fields;
     }
 
     private static void addWithFollowers(
-            FieldDeclaration field, StructDeclaration struct, List<FieldDeclaration> fields) {
-        fields.add(field);
-        for (FieldDeclaration retired : struct.retired()) {
-            if (retired.after().written()
-                    && predecessor(retired, struct)
-                            .filter(before -> before.component().equals(field.component()))
-                            .isPresent()) {
-                addWithFollowers(retired, struct, fields);
-            }
+            List<FieldDeclaration> added,
+            Map<String, List<FieldDeclaration>> followers,
+            List<FieldDeclaration> fields) {
+        for (FieldDeclaration field : added) {
+            fields.add(field);
+            addWithFollowers(followers.getOrDefault(field.component(), List.of()), followers, fields);
         }
     }
 }

@@ -100,7 +100,9 @@ final class FieldParser {
 
     private JavaFacts facts(Matcher parts, Kind written) throws LockFault {
         String container = parts.group("container");
-        boolean isPlain = parts.group("plain") != null;
+        // For a strict meaning, the word is not a trait, but says that the Java type no longer has that kind.
+        boolean isStrictMeaning = JavaFacts.isStrict(written) && LockedMeaning.isRecorded(written);
+        boolean isPlain = isStrictMeaning && parts.group("plain") != null;
         JavaFacts facts = new JavaFacts(
                 parts.group("retired") != null,
                 container == null
@@ -113,7 +115,7 @@ final class FieldParser {
                 parts.group("keeps") != null,
                 Arrays.stream(Trait.values())
                         .filter(trait -> parts.group(trait.keyword()) != null)
-                        .filter(trait -> trait != Trait.PLAIN || !JavaFacts.isStrict(written))
+                        .filter(trait -> trait != Trait.PLAIN || !isStrictMeaning)
                         .collect(Collectors.toSet()));
         if (format >= 2) {
             return facts.inFormat(format);

@@ -77,7 +77,7 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
         JavaFacts facts = pair.now().facts();
         boolean hasLess = locked.kind() != Kind.PLAIN
                 || (!locked.absent().isEmpty() && now.absent().isEmpty());
-        if (now.kind() != Kind.PLAIN || !hasLess || JavaFacts.isStrict(locked.kind()) || facts.kind() != Kind.PLAIN) {
+        if (now.kind() != Kind.PLAIN || !hasLess || JavaFacts.isStrict(locked.kind())) {
             return facts;
         }
         Set<Trait> traits = EnumSet.of(Trait.PLAIN);

@@ -57,7 +57,7 @@ final class MeaningNotes {
             note(
                     "was a plain value, and is now read as " + describe(now),
                     "If stored values or released programs have anything else" + REVERT);
-        } else if (declared.has(Trait.PLAIN) && !released.has(Trait.PLAIN) && !released.has(Trait.OPEN)) {
+        } else if (declared.has(Trait.PLAIN) && !released.has(Trait.PLAIN)) {
             note(
                     "is now a plain value, but released programs still read it as " + describe(locked),
                     "If it will hold anything else" + REVERT);

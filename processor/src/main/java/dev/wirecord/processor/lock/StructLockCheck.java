@@ -35,9 +35,10 @@ final class StructLockCheck {
             List<LockedField> locked, List<LockedField> now, StructDeclaration struct, StructScope scope) {
         Versions around = scope.versions();
         List<LockedField> before = LockedField.within(locked, around);
+        List<FieldDeclaration> fields = struct.fields();
         List<FieldPair> unpaired = new ArrayList<>();
         for (int i = 0; i < now.size(); i++) {
-            FieldDeclaration field = struct.fields().get(i);
+            FieldDeclaration field = fields.get(i);
             now.get(i).within(around).ifPresent(clipped -> unpaired.add(new FieldPair(field, clipped, null)));
         }
         List<LockedField> gone = new ArrayList<>(before);
@@ -58,7 +59,7 @@ final class StructLockCheck {
         List<LockedField> updated = new ArrayList<>(now);
         for (FieldPair pair : pairs) {
             if (pair.locked() != null) {
-                int index = struct.fields().indexOf(pair.declaration());
+                int index = fields.indexOf(pair.declaration());
                 boolean retired = scope.retired() || struct.retired().contains(pair.declaration());
                 updated.set(index, compare(new FieldSite(pair, owner, retired), now.get(index)));
             }
@@ -119,7 +120,7 @@ final class StructLockCheck {
                                 struct,
                                 site.members(comparison.locked().flexible())));
         // A retired component can have a plain type, whose default released programs must still accept.
-        if (facts.retired() && !whole.positional().isNone() && !updated.hasValidDefault()) {
+        if (facts.retired() && !site.pair().now().positional().isNone() && !updated.hasValidDefault()) {
             comparison.reject(site, LockProblem.LOCK_RETIRED_DEFAULT, site.label(), LockText.line(locked));
         }
         return updated;

@@ -42,11 +42,12 @@ class MeaningNotesTest extends OrderFixture {
             byte                      | Status                             | a accepted any value | a is now a plain value
             byte                      | Lenient                            | a accepted any value | a is now a plain value
             String                    | DayOfWeek                          | a accepted any value | a is now a plain value
-            byte                      | OpenEnum<Status>                   | - | -
+            byte                      | OpenEnum<Status>                   | - | a is now a plain value
             Status                    | OpenEnum<Status>                   | - | a accepted any value
             Lenient                   | OpenEnum<Lenient>                  | - | a accepted any value
             @(defaultValue = '-1') int | @(absent = '-1') OptionalInt      | a is now empty where the wire has -1 | a is now a plain value
             int                       | @(absent = '-1') OptionalInt       | a is now empty where the wire has -1 | a is now a plain value
+            float                     | @(absent = '0') Optional<Float>    | a is now empty where the wire has 0.0 | a is now a plain value
             @(nullable = '0+') String | Optional<String>                   | - | -
             int                       | Cents                              | - | -
             List<String>              | Collection<String>                 | - | -

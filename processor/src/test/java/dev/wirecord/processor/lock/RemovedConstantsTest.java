@@ -47,7 +47,7 @@ class RemovedConstantsTest extends OrderFixture {
         edit(open("#0 A, #1 B"));
         edit(open("#0 A"), REMOVED);
         edit(open("#0 A, #2 C"));
-        edit(order("0", "byte s", ""));
+        edit(order("0", "byte s", ""), MEANING);
 
         assertRejected("[LockCodeReserved] D has code 1", clean(), open("#0 A, #1 D, #2 C"));
         assertRejected("Give it code 3", clean(), open("#0 A, #1 D, #2 C"));
