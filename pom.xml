@@ -87,6 +87,7 @@
     <javapoet.version>0.23.0</javapoet.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jmh.version>1.37</jmh.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jte.version>3.2.5</jte.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>

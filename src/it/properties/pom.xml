@@ -59,6 +59,13 @@
       <artifactId>compile-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Merges wire locks as Git does, on machines without Git too. -->
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+      <version>${jgit.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The processor's classes have its annotations, which javac wants to see. -->
     <dependency>
       <groupId>com.google.auto.service</groupId>

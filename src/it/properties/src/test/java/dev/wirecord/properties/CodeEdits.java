@@ -35,6 +35,10 @@ final class CodeEdits {
                         : with(type, withoutLast(type.constants()), withoutLast(type.codes())));
     }
 
+    static Optional<Declaration> removeOpenConstant(TypeSite site) {
+        return site.type() instanceof Open ? removeConstant(site) : Optional.empty();
+    }
+
     static Optional<Declaration> renameConstant(TypeSite site, boolean hasCodes) {
         return editEnum(
                 site,

@@ -12,8 +12,9 @@ import java.util.List;
  * @param apiKey the API key of a request, or -1 for a message of type {@code DATA}
  * @param isEvent whether it is written with {@code @KafkaEvent}. The fields still have all of their attributes, and
  *     {@link FieldSource} omits those that an event implies.
+ * @param isDraft whether the highest version is a draft
  */
-record Declaration(Struct body, int apiKey, Versions versions, Versions flexible, boolean isEvent) {
+record Declaration(Struct body, int apiKey, Versions versions, Versions flexible, boolean isEvent, boolean isDraft) {
 
     /** Returns each declared type once, starting with the message. */
     List<Declared> types() {
@@ -28,7 +29,7 @@ record Declaration(Struct body, int apiKey, Versions versions, Versions flexible
     Declaration replace(ClassName name, Declared replacement) {
         JavaType changed = body.map(
                 type -> type instanceof Declared declared && declared.name().equals(name) ? replacement : type);
-        return new Declaration((Struct) changed, apiKey, versions, flexible, isEvent);
+        return new Declaration((Struct) changed, apiKey, versions, flexible, isEvent, isDraft);
     }
 
     /** Returns a copy with a new definition of one type. */
@@ -37,11 +38,20 @@ record Declaration(Struct body, int apiKey, Versions versions, Versions flexible
     }
 
     Declaration withVersions(Versions newVersions, Versions newFlexible) {
-        return new Declaration(body, apiKey, newVersions, newFlexible, isEvent);
+        return new Declaration(body, apiKey, newVersions, newFlexible, isEvent, isDraft);
     }
 
     /** Returns the same message, written with the other annotation. */
     Declaration withOtherAnnotation() {
-        return new Declaration(body, apiKey, versions, flexible, !isEvent);
+        return new Declaration(body, apiKey, versions, flexible, !isEvent, isDraft);
+    }
+
+    Declaration withDraft(boolean newIsDraft) {
+        return new Declaration(body, apiKey, versions, flexible, isEvent, newIsDraft);
+    }
+
+    /** Returns the highest version that is not a draft. */
+    int highestStable() {
+        return versions.highest() - (isDraft ? 1 : 0);
     }
 }

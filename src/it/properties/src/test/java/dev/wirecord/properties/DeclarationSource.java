@@ -120,6 +120,7 @@ final class DeclarationSource {
     }
 
     private String messageAnnotation() {
+        String draft = declaration.isDraft() ? ", latestVersionUnstable = true" : "";
         if (declaration.isEvent()) {
             String versions = "versions = \"" + declaration.versions() + "\", ";
             return types.stream()
@@ -128,13 +129,14 @@ final class DeclarationSource {
                     .collect(Collectors.joining(
                             ", ",
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
-                            "})\n"));
+                            "}" + draft + ")\n"));
         }
-        return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\")\n"
+        return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(
                         declaration.apiKey() < 0 ? "DATA" : "REQUEST, apiKey = " + declaration.apiKey(),
                         declaration.versions(),
-                        declaration.flexible());
+                        declaration.flexible(),
+                        draft);
     }
 
     private static String wrapper(Wrapper wrapper) {

@@ -36,6 +36,11 @@ final class DeclarationValues {
         UNKNOWN_TAGS
     }
 
+    /** What a program puts into an {@code OpenEnum} on purpose, although no generation has such a constant. */
+    static final String UNKNOWN_NAME = "NOT_A_CONSTANT";
+
+    static final int UNKNOWN_CODE = 77;
+
     private final JavaObjects objects;
     private final Declaration declaration;
     private final int version;
@@ -66,7 +71,8 @@ final class DeclarationValues {
             return objects.constant(enumType, pick(random, enumType.constants()));
         }
         if (type instanceof Open open) {
-            Object unknown = open.known().codes().isEmpty() ? OpenEnum.unknown("NOT_A_CONSTANT") : OpenEnum.unknown(77);
+            Object unknown =
+                    open.known().codes().isEmpty() ? OpenEnum.unknown(UNKNOWN_NAME) : OpenEnum.unknown(UNKNOWN_CODE);
             return random.nextInt(3) == 0
                     ? unknown
                     : objects.fromLeaf(open, pick(random, open.known().constants()));

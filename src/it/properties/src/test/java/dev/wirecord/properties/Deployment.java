@@ -119,7 +119,12 @@ final class Deployment {
         boolean mayFail = IntStream.rangeClosed(usable.lowest(), usable.highest())
                 .allMatch(version -> expectedWrite(held, version).mayFail());
         String trace = held.trace() + "\nchooses a version in " + range;
-        return attempt(() -> held.program().codec().lowestVersionIn(range).applyAsInt(held.value()), mayFail, trace)
+        // An open range would exclude a draft.
+        Versions configured = held.program().declaration().isDraft() ? usable : range;
+        return attempt(
+                        () -> held.program().codec().lowestVersionIn(configured).applyAsInt(held.value()),
+                        mayFail,
+                        trace)
                 .flatMap(version -> write(new Held(held.program(), held.value(), held.meaning(), trace), version));
     }
 
@@ -174,7 +179,7 @@ final class Deployment {
         return random.nextInt(versions.lowest(), versions.highest() + 1);
     }
 
-    private static Versions versions(Generation generation) {
-        return generation.declaration().versions();
+    private Versions versions(Generation generation) {
+        return releases.versions(generation);
     }
 }

@@ -23,6 +23,11 @@ final class EvolutionCounts {
         INVALID,
         /** An accepted edit, with or without a note, whose result is an event. */
         ACCEPTED_IN_EVENT,
+        /** An accepted edit with the note for a changed draft. */
+        CHANGED_DRAFT,
+        /** The locks of two branches merged without a conflict. */
+        MERGED_CLEANLY,
+        CONFLICT,
         ARRIVED,
         EXPECTED_ERROR,
         KEPT_BYTES,
@@ -67,6 +72,14 @@ final class EvolutionCounts {
         assertTrue(of(Outcome.ARRIVED) > 2 * of(Outcome.EXPECTED_ERROR), "too few values arrived: " + this);
         assertTrue(of(Outcome.KEPT_BYTES) > of(Outcome.ARRIVED) / 10, "too few byte comparisons: " + this);
         assertTrue(of(Outcome.FORWARDED_UNKNOWN_CONTENT) > 0, "no unknown content was forwarded: " + this);
+        assertTrue(of(Outcome.CHANGED_DRAFT) > 0, "no draft was changed: " + this);
+    }
+
+    void assertMergeCoverage() {
+        for (Outcome outcome :
+                List.of(Outcome.MERGED_CLEANLY, Outcome.CONFLICT, Outcome.REJECTED_BY_LOCK, Outcome.ARRIVED)) {
+            assertTrue(of(outcome) > 0, "no merge had the outcome " + outcome + ": " + this);
+        }
     }
 
     @Override

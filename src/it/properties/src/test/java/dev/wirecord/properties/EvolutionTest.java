@@ -1,5 +1,7 @@
 package dev.wirecord.properties;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.wirecord.properties.EvolutionCounts.Outcome;
 import dev.wirecord.properties.LockedBuild.Result;
 import dev.wirecord.properties.RandomEdits.Step;
@@ -7,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EvolutionTest {
 
     private static final int MAX_EDITS = 3;
+    private static final int MERGED_MESSAGES = 24;
 
     /** Edits whose safety depends on an earlier generation. Random chains would rarely have them. */
     private static final List<List<Edit>> CHAINS = List.of(
@@ -28,6 +33,15 @@ class EvolutionTest {
             List.of(Edit.RETIRE_TAG, Edit.REPLACE_FIELD_IN_RETIRED_TAG, Edit.RESTORE_RETIRED_FIELD),
             List.of(Edit.RETIRE_TAG, Edit.ADD_VERSIONED_LAYOUT_TO_RETIRED_TAG, Edit.RESTORE_RETIRED_FIELD),
             List.of(Edit.ADD_RETIRED_TAG_WITH_VERSIONED_LAYOUT, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.RETIRE_UNTAGGED_FIELD, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.RETIRE_UNTAGGED_FIELD, Edit.REUSE_RETIRED_TAG),
+            List.of(Edit.CHANGE_DEFAULT, Edit.RETIRE_UNTAGGED_FIELD),
+            List.of(Edit.REMOVE_OPEN_CONSTANT, Edit.ADD_CONSTANT),
+            List.of(Edit.REMOVE_OPEN_CONSTANT, Edit.OPEN_ENUM_TO_ENUM),
+            List.of(Edit.FLEXIBLE_STRING_TO_LONG_TEXT, Edit.LONG_TEXT_TO_BYTES),
+            List.of(Edit.ADD_DRAFT_FIELD, Edit.TO_RANDOM_TYPE, Edit.RELEASE_DRAFT),
+            List.of(Edit.ADD_DRAFT_FIELD, Edit.RENAME_OR_REPLACE_FIELD, Edit.RELEASE_DRAFT),
+            List.of(Edit.ADD_DRAFT_FIELD, Edit.RELEASE_DRAFT),
             List.of(Edit.ADD_TAGGED_FIELDS, Edit.ADD_TAG_TO_LATEST_VERSION),
             List.of(Edit.ADD_TAGGED_FIELDS, Edit.ADD_TAG_WITH_VERSIONED_LAYOUT),
             List.of(Edit.REMOVE_TAGGED_FIELDS, Edit.ADD_TAG_WITH_VERSIONED_LAYOUT),
@@ -50,6 +64,78 @@ class EvolutionTest {
         Cases.check(1, this::check);
         System.out.println("EvolutionTest: " + counts);
         counts.assertCoverage();
+    }
+
+    @Test
+    void mergedBranchesAreSafeToDeploy() {
+        Cases.check(1, this::checkMerges);
+        System.out.println("EvolutionTest, merges: " + counts);
+        counts.assertMergeCoverage();
+    }
+
+    /** Two branches of the first release, and the source that results from merging them. */
+    private record Branches(Releases releases, Step ours, Step theirs, Step merged) {}
+
+    private void checkMerges(Case each) throws IOException, ReflectiveOperationException {
+        List<Branches> all = new ArrayList<>();
+        while (all.size() < MERGED_MESSAGES) {
+            branches(each.random(), all.size()).ifPresent(all::add);
+        }
+        try (LockedBuild build = new LockedBuild(folder)) {
+            release(all.stream().map(Branches::releases).toList(), build, each);
+            List<String> base = blocks(all, build);
+            List<Result> theirs = build.compile(
+                    all.stream().map(b -> b.theirs().declaration()).toList());
+            List<String> theirBlocks = blocks(all, build);
+            for (int i = 0; i < all.size(); i++) {
+                build.setBlocks(all.get(i).releases().first(), base.get(i));
+            }
+            List<Result> ours =
+                    build.compile(all.stream().map(b -> b.ours().declaration()).toList());
+            List<Branches> merging = new ArrayList<>();
+            for (int i = 0; i < all.size(); i++) {
+                if (ours.get(i).errors().isEmpty() && theirs.get(i).errors().isEmpty()) {
+                    Branches branches = all.get(i);
+                    Declaration first = branches.releases().first();
+                    Optional<String> merged = Merges.lock(base.get(i), build.blocks(first), theirBlocks.get(i));
+                    counts.add(merged.isPresent() ? Outcome.MERGED_CLEANLY : Outcome.CONFLICT);
+                    // After a conflict, the advice is to keep the lock of the released branch, which is ours.
+                    if (merged.isPresent()) {
+                        build.setBlocks(first, merged.orElseThrow());
+                        branches.releases().acceptBranch(branches.theirs(), theirs.get(i));
+                    }
+                    branches.releases().acceptBranch(branches.ours(), ours.get(i));
+                    merging.add(branches);
+                }
+            }
+            List<Result> results = build.compile(
+                    merging.stream().map(b -> b.merged().declaration()).toList());
+            for (int i = 0; i < merging.size(); i++) {
+                checkEdit(merging.get(i).releases(), merging.get(i).merged(), results.get(i), each);
+            }
+        }
+    }
+
+    /** Returns branches that both add a field, or of which one or both have a random edit; empty if the sources conflict. */
+    private static Optional<Branches> branches(Random random, int number) {
+        List<Edit> compatible = Stream.of(Edit.values())
+                .filter(edit -> edit.acceptance != Edit.Acceptance.NOT_REQUIRED)
+                .toList();
+        Releases releases = new Releases(new RandomEdits(random, "p" + number), List.of(Edit.ADD_FIELD), 1);
+        Step ours = releases.branch(number % 3 < 2 ? Edit.ADD_FIELD : Scalar.pick(random, compatible));
+        // Some edits leave the lock as it is, so that it merges cleanly.
+        Edit other = number % 6 == 1 ? Edit.WRAP : Scalar.pick(random, compatible);
+        Step theirs = releases.branch(number % 3 == 0 ? Edit.ADD_FIELD : other);
+        List<Edit> both =
+                Stream.concat(ours.edits().stream(), theirs.edits().stream()).toList();
+        return Merges.source(releases.first(), ours.declaration(), theirs.declaration())
+                .map(merged -> new Branches(releases, ours, theirs, new Step(both, merged)));
+    }
+
+    private static List<String> blocks(List<Branches> all, LockedBuild build) {
+        return all.stream()
+                .map(branches -> build.blocks(branches.releases().first()))
+                .toList();
     }
 
     private void check(Case each) throws IOException, ReflectiveOperationException {
@@ -75,8 +161,8 @@ class EvolutionTest {
 
     /** Returns the first edits of each message: every edit that starts no chain, and each chain twice, because not every message exposes its fault. */
     private static List<List<Edit>> plans() {
-        Stream<Edit> others =
-                Stream.of(Edit.values()).filter(edit -> CHAINS.stream().noneMatch(chain -> chain.get(0) == edit));
+        Stream<Edit> others = Stream.of(Edit.values())
+                .filter(edit -> edit != Edit.RELEASE_DRAFT && CHAINS.stream().noneMatch(chain -> chain.get(0) == edit));
         return Stream.concat(Stream.concat(CHAINS.stream(), CHAINS.stream()), others.map(List::of))
                 .toList();
     }
@@ -103,11 +189,24 @@ class EvolutionTest {
             if (step.declaration().isEvent()) {
                 counts.add(Outcome.ACCEPTED_IN_EVENT);
             }
+            int highestStable = releases.generations().stream()
+                    .mapToInt(earlier -> earlier.declaration().highestStable())
+                    .max()
+                    .orElseThrow();
             releases.accept(step.edits().toString(), step.declaration(), result);
             each.input("the sources", releases.toString());
+            assertEquals(
+                    step.declaration().highestStable() > highestStable,
+                    result.hasNote("LockVersionNew"),
+                    "the note for a version that released programs reject");
+            if (result.hasNote("LockDraftChanged")) {
+                counts.add(Outcome.CHANGED_DRAFT);
+            }
             new Deployment(releases, each.random(), counts).check();
             Generation latest = releases.latest();
-            new VersionChoiceChecks<>(latest.codec(), latest.declaration(), latest.objects()).check(each.random());
+            if (!latest.declaration().isDraft()) {
+                new VersionChoiceChecks<>(latest.codec(), latest.declaration(), latest.objects()).check(each.random());
+            }
         } else if (step.mustBeAccepted()) {
             each.input(
                     "the sources", releases + "// " + step.edits() + "\n" + new DeclarationSource(step.declaration()));

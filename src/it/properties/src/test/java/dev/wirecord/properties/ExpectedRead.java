@@ -19,6 +19,7 @@ import dev.wirecord.properties.Meaning.Leaf;
 import dev.wirecord.properties.Meaning.Member;
 import dev.wirecord.properties.Meaning.Members;
 import dev.wirecord.properties.Meaning.UnknownCode;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -96,15 +97,17 @@ final class ExpectedRead {
     private Member member(Member sent, Field field) {
         Optional<Leaf> reserved = Leaves.reserved(field);
         Meaning value = sent.value() instanceof UnknownCode unknown ? unknown.original() : sent.value();
+        path.push(field);
         if (value instanceof Absent absent
+                && hasMeaningNote()
                 && !field.canBeAbsent()
                 && absent.reserved().isPresent()) {
             value = absent.reserved().orElseThrow();
         }
         boolean isReserved = value instanceof Leaf leaf
+                && hasMeaningNote()
                 && sent.field().absent().isEmpty()
                 && reserved.map(Leaf::value).equals(Optional.of(Leaves.plain(leaf)));
-        path.push(field);
         Meaning result =
                 value instanceof Absent || isReserved ? new Absent(reserved) : read(value, field.presentType());
         path.pop();
@@ -116,6 +119,9 @@ final class ExpectedRead {
             return byPosition(sent, struct.fields());
         }
         List<Member> unmatched = new ArrayList<>(sent.known());
+        // Such a field may have had another type, and so another default.
+        unmatched.removeIf(
+                member -> !member.field().versions().contains(version) && notes.isInChangedDraft(member.field()));
         unmatched.addAll(sent.kept());
         // A program that keeps a tag and writes another version can move it to one that lacks a nested tag or a null.
         mayFail |= isFromOtherVersion && unmatched.stream().anyMatch(this::needsOtherVersion);
@@ -124,7 +130,15 @@ final class ExpectedRead {
             Optional<Member> source =
                     unmatched.stream().filter(member -> isSame(member, field)).findFirst();
             source.ifPresent(unmatched::remove);
+            // The writer omits a retired field where it is tagged, but this reader writes a NaN default.
+            mayChangeBytes |= source.filter(member -> member.field().after().isPresent() && hasNotedNanDefault(member))
+                    .isPresent();
             known.add(source.map(member -> member(member, field)).orElseGet(() -> omitted(field)));
+        }
+        for (Field field : struct.retiredUntagged()) {
+            // The default may differ from the writer's, because no locked version used it before.
+            mayChangeBytes |= unmatched.removeIf(member -> isSame(member, field)) && notes.warnAbout(field);
+            known.add(omitted(field));
         }
         List<Member> kept = new ArrayList<>();
         for (Member member : unmatched) {
@@ -156,6 +170,10 @@ final class ExpectedRead {
 
     private boolean isInNotedField() {
         return path.stream().anyMatch(notes::warnAbout);
+    }
+
+    private boolean hasMeaningNote() {
+        return path.stream().anyMatch(notes::warnAboutMeaning) || isInNotedField();
     }
 
     private boolean isSame(Member member, Field field) {
@@ -252,6 +270,11 @@ final class ExpectedRead {
             return new UnknownCode(sent);
         }
         // The lock cannot know which plain values exist, but it must protect released readers from new constants.
+        boolean isOnPurpose = sent.value().equals(DeclarationValues.UNKNOWN_NAME)
+                || sent.value().equals((long) DeclarationValues.UNKNOWN_CODE);
+        if (isPlain && !isOnPurpose && !hasMeaningNote()) {
+            return sent;
+        }
         merges += isPlain ? 1 : 0;
         mayFail |= isPlain && !type.hasFallback();
         return type.hasFallback() ? Fallback.FALLBACK : sent;
@@ -264,6 +287,14 @@ final class ExpectedRead {
         if (!Leaves.isPlain(sent.type()) && !Leaves.isPlain(type) && !isNotedAdapter) {
             return new Leaf(type, sent.value());
         }
+        boolean hasOtherUnit =
+                Leaves.isPlain(sent.type()) != Leaves.isPlain(type) && !(sent.type() instanceof EnumType);
+        if (hasOtherUnit && !hasMeaningNote()) {
+            return new Leaf(type, List.of("a change of type without a note", sent));
+        }
+        mayFail |= type == Scalar.STRING
+                && Leaves.plain(sent) instanceof ByteBuffer bytes
+                && bytes.remaining() > Short.MAX_VALUE;
         Optional<Leaf> converted = Leaves.fromPlain(type, Leaves.plain(sent));
         if (converted.isEmpty() && type == Scalar.ERROR && isInNotedField()) {
             merges++;

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
  * @param schemaName the {@code name} attribute, or empty
  * @param tag the tag, or -1
  * @param defaultValue a value of a {@link Scalar}, the name of an enum constant, or {@link Default#NULL}
+ * @param after for an untagged retired field, the component before it, or an empty string if it is the first
  * @param absent the wire value of null or of an empty optional, as a value of a {@link Scalar} or as an enum code
  */
 record Field(
@@ -23,7 +24,8 @@ record Field(
         Optional<Object> defaultValue,
         Optional<Object> absent,
         boolean ignorable,
-        boolean mapKey) {
+        boolean mapKey,
+        Optional<String> after) {
 
     /** Stands for {@code defaultValue = "null"}. */
     enum Default {
@@ -43,6 +45,7 @@ record Field(
         Optional<Object> absent;
         boolean ignorable;
         boolean mapKey;
+        Optional<String> after;
 
         private Copy(Field field) {
             component = field.component;
@@ -56,6 +59,7 @@ record Field(
             absent = field.absent;
             ignorable = field.ignorable;
             mapKey = field.mapKey;
+            after = field.after;
         }
 
         private Field toField() {
@@ -70,7 +74,8 @@ record Field(
                     defaultValue,
                     absent,
                     ignorable,
-                    mapKey);
+                    mapKey,
+                    after);
         }
     }
 
@@ -87,7 +92,8 @@ record Field(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                false);
+                false,
+                Optional.empty());
     }
 
     Field with(Consumer<Copy> change) {
@@ -101,7 +107,7 @@ record Field(
         return schemaName.isEmpty() ? component : schemaName;
     }
 
-    /** Returns whether {@code @KafkaRetired} accepts the field. */
+    /** Returns whether the field has no position in any version. */
     boolean isAlwaysTagged() {
         return tag >= 0 && tagged.contains(versions);
     }

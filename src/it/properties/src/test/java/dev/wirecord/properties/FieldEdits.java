@@ -71,12 +71,26 @@ final class FieldEdits {
         });
     }
 
-    static Optional<Declaration> retire(FieldSite site) {
-        Struct struct = site.structWithoutField();
-        List<Field> retired = Stream.concat(struct.retired().stream(), Stream.of(site.field()))
-                .toList();
-        return Optional.of(site.owner().with(struct.withRetired(retired)))
+    static Optional<Declaration> retireTag(FieldSite site) {
+        return Optional.of(retire(site, site.field()))
                 .filter(edited -> site.field().isAlwaysTagged());
+    }
+
+    static Optional<Declaration> retireUntagged(FieldSite site) {
+        String after = site.owner().struct().inWireOrder().stream()
+                .takeWhile(field -> !field.equals(site.field()))
+                .filter(field -> !field.isAlwaysTagged())
+                .map(Field::component)
+                .reduce("", (earlier, later) -> later);
+        return Optional.of(retire(site, site.field().with(copy -> copy.after = Optional.of(after))))
+                .filter(edited -> !site.field().isAlwaysTagged());
+    }
+
+    private static Declaration retire(FieldSite site, Field field) {
+        Struct struct = site.structWithoutField();
+        List<Field> retired =
+                Stream.concat(struct.retired().stream(), Stream.of(field)).toList();
+        return site.owner().with(struct.withRetired(retired));
     }
 
     static Optional<Declaration> tagInNewVersion(FieldSite site) {

@@ -6,6 +6,7 @@ import dev.wirecord.properties.JavaType.Struct;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -21,9 +22,17 @@ record FieldSite(StructSite owner, Field field) {
 
     Declaration with(Consumer<Field.Copy> change) {
         Struct struct = owner.struct();
-        return owner.with(struct.withFields(struct.fields().stream()
-                .map(each -> each.equals(field) ? field.with(change) : each)
-                .toList()));
+        Field changed = field.with(change);
+        // A retired field names the component before it.
+        List<Field> retired = struct.retired().stream()
+                .map(each -> each.after().equals(Optional.of(field.component()))
+                        ? each.with(copy -> copy.after = Optional.of(changed.component()))
+                        : each)
+                .toList();
+        return owner.with(struct.withRetired(retired)
+                .withFields(struct.fields().stream()
+                        .map(each -> each.equals(field) ? changed : each)
+                        .toList()));
     }
 
     Struct structWithoutField() {

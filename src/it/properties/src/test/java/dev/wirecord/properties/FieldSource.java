@@ -19,6 +19,7 @@ final class FieldSource {
     private final StringJoiner attributes = new StringJoiner(", ", "@KafkaField(", ") ").setEmptyValue("");
 
     private FieldSource(Field field, boolean isEvent) {
+        field.after().ifPresent(component -> addText(true, "after", component));
         addText(!field.schemaName().isEmpty(), "name", field.schemaName());
         // Without `versions`, the range of `tagged` would apply.
         addText(!field.versions().equals(Versions.ALL) || field.tag() >= 0, "versions", field.versions());

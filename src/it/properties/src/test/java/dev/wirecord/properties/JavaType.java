@@ -1,6 +1,7 @@
 package dev.wirecord.properties;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,6 +129,27 @@ sealed interface JavaType
         /** Returns the fields, followed by the retired ones. */
         List<Field> allFields() {
             return Stream.concat(fields.stream(), retired.stream()).toList();
+        }
+
+        /** Returns the fields and, at their positions, the untagged retired ones. */
+        List<Field> inWireOrder() {
+            return Stream.concat(followersOf(""), fields.stream().flatMap(this::withFollowers))
+                    .toList();
+        }
+
+        private Stream<Field> withFollowers(Field field) {
+            return Stream.concat(Stream.of(field), followersOf(field.component()));
+        }
+
+        private Stream<Field> followersOf(String component) {
+            return retired.stream()
+                    .filter(field -> field.after().equals(Optional.of(component)))
+                    .flatMap(this::withFollowers);
+        }
+
+        /** Returns the retired fields that are written as their defaults. */
+        List<Field> retiredUntagged() {
+            return retired.stream().filter(field -> field.after().isPresent()).toList();
         }
 
         Struct withFields(List<Field> changed) {

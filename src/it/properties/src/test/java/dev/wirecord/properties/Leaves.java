@@ -114,7 +114,9 @@ final class Leaves {
                 Optional.of((long) plain)
                         .filter(nanos -> nanos >= 0 && nanos <= LocalTime.MAX.toNanoOfDay())
                         .map(LocalTime::ofNanoOfDay);
-            case LONG_TEXT -> text((ByteBuffer) plain);
+            case LONG_TEXT, STRING -> plain instanceof ByteBuffer bytes ? text(bytes) : Optional.of(plain);
+            case BYTE_ARRAY, BYTE_BUFFER ->
+                Optional.of(plain instanceof String text ? ByteBuffer.wrap(text.getBytes(UTF_8)) : plain);
             default -> Optional.of(plain);
         };
     }

@@ -24,7 +24,11 @@ import javax.tools.JavaFileObject;
 final class LockedBuild implements AutoCloseable {
 
     /** What the compiler reported for one message, and the loader of its classes unless there are errors. */
-    record Result(List<String> errors, List<String> notes, ClassLoader loader) {}
+    record Result(List<String> errors, List<String> notes, ClassLoader loader) {
+        boolean hasNote(String id) {
+            return notes.stream().anyMatch(note -> note.startsWith("[" + id + "]"));
+        }
+    }
 
     private final Path folder;
     private final Path lock;
@@ -59,6 +63,16 @@ final class LockedBuild implements AutoCloseable {
         return results;
     }
 
+    /** Returns the blocks of a message, as the last successful build left them. */
+    String blocks(Declaration declaration) {
+        return blocks.getOrDefault(declaration.body().name().canonicalName(), "");
+    }
+
+    /** Replaces the blocks of a message, as a checkout or a merge does. */
+    void setBlocks(Declaration declaration, String text) {
+        blocks.put(declaration.body().name().canonicalName(), text);
+    }
+
     /** Moves the declarations with errors from {@code remaining} to {@code errors}, and returns whether there were any. */
     private static boolean removeFailed(
             Compilation compilation, List<Declaration> remaining, Map<Declaration, List<String>> errors) {
@@ -78,7 +92,7 @@ final class LockedBuild implements AutoCloseable {
         StringBuilder text = new StringBuilder(header);
         List<JavaFileObject> sources = new ArrayList<>();
         for (Declaration declaration : declarations) {
-            text.append(blocks.getOrDefault(declaration.body().name().canonicalName(), ""));
+            text.append(blocks(declaration));
             ClassName message = declaration.body().name();
             String source = new DeclarationSource(declaration).files().get(message) + emptyBuilders(declaration);
             sources.add(JavaFileObjects.forSourceString(message.canonicalName(), source));
@@ -98,9 +112,12 @@ final class LockedBuild implements AutoCloseable {
     private void readLock() throws IOException {
         String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: (?:data|event), )", -1);
         header = parts[0];
+        // A message with a draft has two blocks.
+        Map<String, String> read = new HashMap<>();
         for (int i = 1; i < parts.length; i++) {
-            blocks.put(parts[i].substring(0, parts[i].indexOf(':')), parts[i]);
+            read.merge(parts[i].substring(0, parts[i].indexOf(':')), parts[i].strip() + "\n\n", String::concat);
         }
+        blocks.putAll(read);
     }
 
     /** Returns the notes of the lock, or else the errors and warnings, for the source file of a declaration. */

@@ -20,6 +20,7 @@ import dev.wirecord.properties.Meaning.UnknownCode;
 import dev.wirecord.type.OpenEnum;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -58,7 +59,12 @@ final class Meanings {
 
     Meaning of(JavaType type, Object value) {
         if (type instanceof Struct struct) {
-            return members(struct.fields(), components(value));
+            List<Member> known =
+                    new ArrayList<>(members(struct.fields(), components(value)).known());
+            // The record lacks them, but its readers get their defaults.
+            struct.retiredUntagged()
+                    .forEach(field -> known.add(member(field, defaultOf(field).orElseThrow())));
+            return new Members(known, List.of());
         }
         if (type instanceof Union union) {
             return choice(union, value);
@@ -99,7 +105,7 @@ final class Meanings {
         return present.map(each -> of(field.presentType(), each)).orElseGet(() -> new Absent(Leaves.reserved(field)));
     }
 
-    private Meaning members(List<Field> fields, List<Object> values) {
+    private Members members(List<Field> fields, List<Object> values) {
         return new Members(
                 IntStream.range(0, fields.size())
                         .mapToObj(i -> member(fields.get(i), of(fields.get(i), values.get(i))))

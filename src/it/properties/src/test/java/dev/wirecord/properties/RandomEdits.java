@@ -82,7 +82,7 @@ final class RandomEdits {
         return Optional.of(new Plan(first, steps));
     }
 
-    private Optional<Step> anywhere(Edit edit, Declaration current) {
+    Optional<Step> anywhere(Edit edit, Declaration current) {
         return any(
                 edit, StructSite.of(current, random, names).stream().flatMap(site -> edit.apply(site, field -> true)));
     }

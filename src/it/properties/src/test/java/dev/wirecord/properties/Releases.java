@@ -3,6 +3,7 @@ package dev.wirecord.properties;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.properties.RandomEdits.Plan;
 import dev.wirecord.properties.RandomEdits.Step;
+import dev.wirecord.schema.Versions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +19,7 @@ final class Releases {
     private final int editCount;
     private final Deque<Step> planned;
     private final List<Generation> generations = new ArrayList<>();
+    private final List<Versions> usableVersions = new ArrayList<>();
     private final CompilerNotes notes = new CompilerNotes();
     private final StringBuilder log = new StringBuilder();
 
@@ -50,6 +52,16 @@ final class Releases {
         return notes;
     }
 
+    /** Returns the versions that a generation may use, which exclude a draft that a note has reported as changed. */
+    Versions versions(Generation generation) {
+        return usableVersions.get(generation.number());
+    }
+
+    /** Returns an edit of the first release, as on a branch that starts there. */
+    Step branch(Edit edit) {
+        return edits.anywhere(edit, first).orElseGet(() -> edits.next(first, first));
+    }
+
     /** Returns the next planned edit of the latest generation, or else a random one. */
     Step nextStep() {
         Generation previous = generations.get(Math.max(0, generations.size() - 2));
@@ -58,12 +70,28 @@ final class Releases {
 
     /** Adds a generation. {@code origin} says how it came about, for a failure message. */
     void accept(String origin, Declaration declaration, LockedBuild.Result result) throws ReflectiveOperationException {
+        add(origin, declaration, result, List.copyOf(generations));
+    }
+
+    /** Adds a generation that follows the first release, and knows nothing of the others. */
+    void acceptBranch(Step step, LockedBuild.Result result) throws ReflectiveOperationException {
+        add("the branch " + step.edits(), step.declaration(), result, List.of(generations.get(0)));
+    }
+
+    private void add(String origin, Declaration declaration, LockedBuild.Result result, List<Generation> ancestors)
+            throws ReflectiveOperationException {
         String source = new DeclarationSource(declaration).toString();
         Set<String> names = new HashSet<>(NumberedNames.findIn(source));
-        if (!generations.isEmpty()) {
-            names.addAll(latest().declaredNames());
-            notes.add(result.notes(), latest(), declaration);
+        ancestors.forEach(ancestor -> names.addAll(ancestor.declaredNames()));
+        if (!ancestors.isEmpty()) {
+            Generation previous = ancestors.get(ancestors.size() - 1);
+            notes.add(result.notes(), previous, declaration);
+            if (result.hasNote("LockDraftChanged")) {
+                usableVersions.replaceAll(
+                        Versions.range(0, previous.declaration().highestStable())::intersect);
+            }
         }
+        usableVersions.add(declaration.versions());
         log.append("// generation %d: %s, with the notes %s\n%s\n"
                 .formatted(generations.size(), origin, result.notes(), source));
         @SuppressWarnings("unchecked") // it only gets values of its own generation

@@ -133,14 +133,17 @@ final class StructEdits {
         return replaceRetired(site, field -> List.of());
     }
 
-    /** Deletes the field that was retired last, and adds the given fields to the record. */
+    /** Deletes the field that was retired last, and adds the given fields in its place. */
     private static Optional<Declaration> replaceRetired(StructSite site, Function<Field, List<Field>> replacements) {
         List<Field> retired = new ArrayList<>(site.struct().retired());
         if (retired.isEmpty()) {
             return Optional.empty();
         }
-        List<Field> fields = new ArrayList<>(site.struct().fields());
-        fields.addAll(replacements.apply(retired.remove(retired.size() - 1)));
+        Field last = retired.remove(retired.size() - 1);
+        List<Field> fields = new ArrayList<>(site.struct().inWireOrder());
+        int position = fields.contains(last) ? fields.indexOf(last) : fields.size();
+        fields.addAll(position, replacements.apply(last.with(copy -> copy.after = Optional.empty())));
+        fields.removeIf(field -> field.after().isPresent());
         return Optional.of(site.with(site.struct().withFields(fields).withRetired(retired)));
     }
 

@@ -41,6 +41,11 @@ final class TypeEdits {
         return from.contains(site.type()) ? site.with(pick(site.random(), to)) : Optional.empty();
     }
 
+    static Optional<Declaration> flexibleStringToLongText(TypeSite site) {
+        return scalar(site, List.of(Scalar.STRING), List.of(Scalar.LONG_TEXT))
+                .filter(edited -> edited.flexible().contains(edited.versions()));
+    }
+
     static Optional<Declaration> container(TypeSite site, Kind from, Kind to) {
         return site.type() instanceof Container container && container.kind() == from
                 ? site.with(new Container(to, container.element()))
@@ -126,10 +131,11 @@ final class TypeEdits {
         return site.type() instanceof TimeAdapter ? site.with(newTimeAdapter(site)) : Optional.empty();
     }
 
-    static Optional<Declaration> toggleOpenEnum(TypeSite site) {
-        if (site.type() instanceof Open open) {
-            return site.with(open.known());
-        }
+    static Optional<Declaration> fromOpenEnum(TypeSite site) {
+        return site.type() instanceof Open open ? site.with(open.known()) : Optional.empty();
+    }
+
+    static Optional<Declaration> toOpenEnum(TypeSite site) {
         return site.type() instanceof EnumType enumType ? site.with(new Open(enumType)) : Optional.empty();
     }
 

@@ -32,10 +32,12 @@ final class TypeRules {
 
     private static boolean hasValidParts(JavaType type) {
         if (type instanceof Struct struct) {
-            return struct.allFields().stream().allMatch(TypeRules::isValid);
+            return struct.allFields().stream().allMatch(TypeRules::isValid)
+                    && struct.inWireOrder().containsAll(struct.retiredUntagged());
         }
         if (type instanceof Container container) {
-            return isElement(container.kind(), container.element());
+            return isElement(container.kind(), container.element())
+                    && (container.kind() != Kind.SET || container.walk().noneMatch(TypeRules::hasRetiredUntagged));
         }
         if (type instanceof Wrapper wrapper) {
             return isWrappable(wrapper.inner());
@@ -43,8 +45,14 @@ final class TypeRules {
         return !(type instanceof MapType map) || isKey(map.key());
     }
 
+    private static boolean hasRetiredUntagged(JavaType type) {
+        return type instanceof Struct struct && !struct.retiredUntagged().isEmpty();
+    }
+
     private static boolean isValid(Field field) {
-        boolean canBeOmitted = field.tag() >= 0 || !field.versions().equals(Versions.ALL);
+        boolean canBeOmitted = field.tag() >= 0
+                || field.after().isPresent()
+                || !field.versions().equals(Versions.ALL);
         return isComponent(field.type())
                 && hasValidNull(field)
                 && hasValidDefault(field)
