@@ -46,7 +46,7 @@ public @interface KafkaMessage {
     String[] listeners() default {};
 
     /**
-     * Marks the highest version as a draft, which is not added to the wire lock and may still change. The codec reads and
+     * Marks the highest version as a draft, which may still change; the wire lock only notes that. The codec reads and
      * writes it like any other version, but an open version range such as {@code "1+"} excludes it.
      *
      * <p>On a request, this also covers the response with the same API key, and brokers do not advertise the version

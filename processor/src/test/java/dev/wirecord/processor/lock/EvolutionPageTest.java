@@ -38,14 +38,10 @@ class EvolutionPageTest extends OrderFixture {
 
     // The note that a declaration gets if it contains the text.
     private static final Map<String, String> NOTES = Map.of(
-            "smallCents",
-            "[LockRenamed]",
-            "Money total",
-            "[LockRenamed]",
-            "@KafkaRetired",
-            "[LockBytesChange]",
-            "rebate",
-            "[LockDraftChanged]");
+            "smallCents", "[LockRenamed]",
+            "@KafkaRetired", "[LockBytesChange]",
+            "SHIPPED", "[LockConstantRemoved]",
+            "versions = \"1-2\"", VERSION_NEW);
 
     private static final String OLD = "old.";
     private static final Page PAGE = Page.read("evolution.md");
@@ -56,28 +52,24 @@ class EvolutionPageTest extends OrderFixture {
             import dev.wirecord.type.OpenEnum;
 
             public class Caller {
-                static final OpenEnum<Status> PAID = OpenEnum.of(Status.PAID);
+                static final OpenEnum<Status> PAID = OpenEnum.of(%s);
                 static final TaggedFields EMPTY = TaggedFields.EMPTY;
                 static final MessageCodec<Order> CODEC = OrderCodec.INSTANCE;
 
-                static byte[] write(int version, Order order) {
-                    return CODEC.encodeWithVersion(order, version);
+                static byte[] write(Order order) {
+                    return write("1+", order);
                 }
 
                 static byte[] write(String range, Order order) {
-                    return write(CODEC.lowestVersionIn(Versions.parse(range)).applyAsInt(order), order);
+                    return CODEC.encodeWithVersion(order, CODEC.lowestVersionIn(Versions.parse(range)).applyAsInt(order));
                 }
 
                 static Order read(String hex) {
                     return CODEC.decodeWithVersion(java.util.HexFormat.of().parseHex(hex.replace(" ", "")));
                 }
 
-                static byte[] rewrite(int version, String hex) {
-                    return write(version, read(hex));
-                }
-
-                static byte[] rewrite(String range, String hex) {
-                    return write(range, read(hex));
+                static byte[] rewrite(String hex) {
+                    return write(read(hex));
                 }
 
                 %s
@@ -103,10 +95,7 @@ class EvolutionPageTest extends OrderFixture {
     void examplesCompileAndGiveTheResultsShown(String heading) throws Exception {
         for (Page.Block block : PAGE.section(heading).blocks()) {
             String text = block.code();
-            if (block.language().equals("diff")) {
-                List<String> lines = text.lines().toList();
-                editLock(lines.get(0).substring(1), lines.get(1).substring(1));
-            } else if (TYPE_NAME.matcher(text).find()) {
+            if (TYPE_NAME.matcher(text).find()) {
                 release(text);
             } else {
                 assertResults(text);
@@ -116,14 +105,14 @@ class EvolutionPageTest extends OrderFixture {
 
     @Test
     void compiledCallerNeedsTheSecondaryConstructor() throws Exception {
-        String call = "write(\"0+\", new Order(250, PAID, EMPTY));";
+        String call = "write(new Order(250, PAID, EMPTY));";
         Path caller = compileCaller(latest(), List.of(call));
 
         releaseFirstBlock("Add a field");
         assertEquals("NoSuchMethodError", run(caller, 0, latest()));
 
         releaseFirstBlock("Keep compiled callers working");
-        assertEquals("0000" + "000000fa" + "01" + "00", run(caller, 0, latest()));
+        assertEquals("0001" + "000000fa" + "010100" + "00", run(caller, 0, latest()));
     }
 
     @Test
@@ -131,17 +120,18 @@ class EvolutionPageTest extends OrderFixture {
         releaseFirstBlock(WIDEN);
 
         assertResults("""
-                write("0+", new Order(0L, PAID, EMPTY)); // 0000 00000000 01 00
-                write("0+", new Order(2147483647L, PAID, EMPTY)); // 0000 7fffffff 01 00
-                write("0+", new Order(-2147483648L, PAID, EMPTY)); // 0000 80000000 01 00
-                write("0+", new Order(2147483648L, PAID, EMPTY)); // 0001 00000000 01 0000000080000000 00
-                write("0+", new Order(-2147483649L, PAID, EMPTY)); // 0001 00000000 01 ffffffff7fffffff 00
-                write("0+", new Order(Long.MIN_VALUE, PAID, EMPTY)); // 0001 00000000 01 8000000000000000 00
-                read("0000 80000000 01 00").cents(); // -2147483648
-                rewrite("0+", "0000 ffffffff 01 00"); // 0000 ffffffff 01 00
-                read("0001 00000000 01 7fffffffffffffff 00").cents(); // 9223372036854775807
-                rewrite(1, "0000 000000fa 01 00"); // 0001 000000fa 01 0000000000000000 00
-                write(0, new Order(2147483648L, PAID, EMPTY)); // UnsupportedVersionException
+                write(new Order(0L, PAID, EMPTY)); // 0001 00000000 010100 00
+                write(new Order(2147483647L, PAID, EMPTY)); // 0001 7fffffff 010100 00
+                write(new Order(-2147483648L, PAID, EMPTY)); // 0001 80000000 010100 00
+                write(new Order(2147483648L, PAID, EMPTY)); // 0002 00000000 010100 0000000080000000 00
+                write(new Order(-2147483649L, PAID, EMPTY)); // 0002 00000000 010100 ffffffff7fffffff 00
+                write(new Order(Long.MIN_VALUE, PAID, EMPTY)); // 0002 00000000 010100 8000000000000000 00
+                read("0001 80000000 010100 00").cents(); // -2147483648
+                rewrite("0001 ffffffff 010100 00"); // 0001 ffffffff 010100 00
+                read("0002 00000000 010100 7fffffffffffffff 00").cents(); // 9223372036854775807
+                write("2-2", read("0001 000000fa 010100 00")); // 0002 000000fa 010100 0000000000000000 00
+                write("1-1", new Order(2147483648L, PAID, EMPTY)); // UnsupportedVersionException
+                old.read("0002 00000000 010100 0000000100000000 00"); // UnsupportedVersionException
                 """);
     }
 
@@ -162,11 +152,10 @@ class EvolutionPageTest extends OrderFixture {
                     name.group(1), source("shop." + name.group(1), "import dev.wirecord.type.OpenEnum;" + declaration));
         }
         Workspace workspace = clean();
-        List<String> notes = new ArrayList<>();
-        NOTES.keySet().stream().filter(declarations::contains).map(NOTES::get).forEach(notes::add);
-        if (declarations.contains("\"0-1\", flexible = \"0+\")") && !lockText().contains("versions 0-1")) {
-            notes.add(VERSION_NEW);
-        }
+        List<String> notes = NOTES.keySet().stream()
+                .filter(declarations::contains)
+                .map(NOTES::get)
+                .toList();
         assertNotes(notes, workspace, types.values().toArray(JavaFileObject[]::new));
         releases.add(workspace);
     }
@@ -199,8 +188,10 @@ class EvolutionPageTest extends OrderFixture {
         String methods = IntStream.range(0, lines.size())
                 .mapToObj(i -> "public static Object line%d() { return %s\n}".formatted(i, lines.get(i)))
                 .collect(Collectors.joining("\n"));
+        // One section removes the constant, and does not use it.
+        String paid = methods.contains("PAID") ? "Status.PAID" : "Status.NEW";
         Path classes = Files.createTempDirectory(folder, "caller");
-        assertCompiles(new Workspace(classes).with(release), source("shop.Caller", CALLER.formatted(methods)));
+        assertCompiles(new Workspace(classes).with(release), source("shop.Caller", CALLER.formatted(paid, methods)));
         return classes;
     }
 
@@ -213,7 +204,7 @@ class EvolutionPageTest extends OrderFixture {
                     .loadClass("shop.Caller")
                     .getMethod("line" + line)
                     .invoke(null);
-            return result instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : result.toString();
+            return result instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(result);
         } catch (InvocationTargetException e) {
             return e.getCause().getClass().getSimpleName();
         }
