@@ -27,6 +27,17 @@ public record AdapterNames(List<String> own, List<String> ofFirstMember) {
         return names;
     }
 
+    /** Returns the simple names of the {@code @KafkaValue} records at any depth of a conversion, from the outermost in. */
+    public static List<String> wrappers(Conversion outermost) {
+        List<String> names = new ArrayList<>();
+        for (Conversion each = outermost; each != null; each = inner(each)) {
+            if (each instanceof WrapperConversion wrapper) {
+                names.add(wrapper.owner().simpleName());
+            }
+        }
+        return names;
+    }
+
     // One class can adapt several types in different units, so the type is part of the name.
     private static String name(AdapterConversion adapter) {
         String type = adapter.javaClasses().isEmpty()

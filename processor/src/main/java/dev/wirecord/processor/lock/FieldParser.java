@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Parses the field lines of one block. */
 final class FieldParser {
@@ -28,6 +29,7 @@ final class FieldParser {
             + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
             + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?"
             + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?"
+            + "(?<wrappers>(?: wrapper [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)"
             + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
             + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
@@ -109,14 +111,13 @@ final class FieldParser {
                         ? JavaFacts.Container.LIST
                         : JavaFacts.Container.valueOf(container.toUpperCase(Locale.ROOT)),
                 JavaFacts.isStrict(written) && !isPlain ? written : Kind.PLAIN,
-                Arrays.stream(parts.group("adapters").split(" adapter ", -1))
-                        .skip(1)
-                        .toList(),
+                values(parts.group("adapters")),
                 parts.group("keeps") != null,
                 Arrays.stream(Trait.values())
                         .filter(trait -> parts.group(trait.keyword()) != null)
                         .filter(trait -> trait != Trait.PLAIN || !isStrictMeaning)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                values(parts.group("wrappers")));
         if (format >= 2) {
             return facts.inFormat(format);
         }
@@ -128,6 +129,14 @@ final class FieldParser {
             throw lines.unreadable();
         }
         return JavaFacts.NONE;
+    }
+
+    /** Returns the values in a sequence such as {@code " adapter A adapter B"}. */
+    private static List<String> values(String pairs) {
+        String[] words = pairs.split(" ", -1);
+        return IntStream.rangeClosed(1, words.length / 2)
+                .mapToObj(i -> words[2 * i])
+                .toList();
     }
 
     private Kind kind(String keyword) throws LockFault {

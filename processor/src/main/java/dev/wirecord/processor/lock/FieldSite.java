@@ -65,7 +65,7 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
         JavaFacts locked = pair.locked().facts();
         return switch (scope().format()) {
             case 1 -> declaredFacts();
-            case 2 -> locked.withTraits(declaredFacts().traits());
+            case 2 -> locked.withFormat3FactsOf(declaredFacts());
             default -> locked;
         };
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What the Java declaration of a locked field does with its bytes. Lock format 1 does not have these facts, and format 2 lacks the traits.
+ * What the Java declaration of a locked field does with its bytes. Lock format 1 does not have these facts, and format 2 lacks the traits and wrappers.
  *
  * @param retired whether the field is a component of a {@code @KafkaRetired} record
  * @param container how an array is held, which decides its order and whether it may have duplicates
@@ -14,11 +14,19 @@ import java.util.Set;
  * @param adapters the program's adapters, as {@code AdapterNames} has them
  * @param keepsTags whether a release has kept the struct's unknown tags or cases, and may write them in another version
  * @param traits what the lock needs to print a note only for the build that makes an edit
+ * @param wrappers the simple names of the {@code @KafkaValue} records in the type
  */
 record JavaFacts(
-        boolean retired, Container container, Kind kind, List<String> adapters, boolean keepsTags, Set<Trait> traits) {
+        boolean retired,
+        Container container,
+        Kind kind,
+        List<String> adapters,
+        boolean keepsTags,
+        Set<Trait> traits,
+        List<String> wrappers) {
 
-    static final JavaFacts NONE = new JavaFacts(false, Container.LIST, Kind.PLAIN, List.of(), false, Set.of());
+    static final JavaFacts NONE =
+            new JavaFacts(false, Container.LIST, Kind.PLAIN, List.of(), false, Set.of(), List.of());
 
     /** The kinds of collection. Java arrays, and fields that are not arrays, count as lists. */
     enum Container {
@@ -34,6 +42,7 @@ record JavaFacts(
     JavaFacts {
         adapters = List.copyOf(adapters);
         traits = Set.copyOf(traits);
+        wrappers = List.copyOf(wrappers);
     }
 
     /** Returns whether a kind rounds, normalizes or restricts its plain type, so that replacing either is reported. */
@@ -49,12 +58,22 @@ record JavaFacts(
     /** Returns what to lock after an accepted edit. Released readers still keep tags when the record no longer does. */
     JavaFacts updatedTo(JavaFacts now) {
         return new JavaFacts(
-                now.retired, now.container, now.kind, now.adapters, keepsTags || now.keepsTags, now.traits);
+                now.retired,
+                now.container,
+                now.kind,
+                now.adapters,
+                keepsTags || now.keepsTags,
+                now.traits,
+                now.wrappers);
     }
 
     /** Returns only the facts that a lock format has. */
     JavaFacts inFormat(int format) {
-        return format == 1 ? NONE : withTraits(format == 2 ? Set.of() : traits);
+        return format == 1 ? NONE : format == 2 ? withFormat3FactsOf(NONE) : this;
+    }
+
+    JavaFacts withFormat3FactsOf(JavaFacts other) {
+        return new JavaFacts(retired, container, kind, adapters, keepsTags, other.traits, other.wrappers);
     }
 
     boolean has(Trait trait) {
@@ -62,10 +81,10 @@ record JavaFacts(
     }
 
     JavaFacts withTraits(Set<Trait> newTraits) {
-        return new JavaFacts(retired, container, kind, adapters, keepsTags, newTraits);
+        return new JavaFacts(retired, container, kind, adapters, keepsTags, newTraits, wrappers);
     }
 
     JavaFacts withRetired(boolean isRetired) {
-        return new JavaFacts(isRetired, container, kind, adapters, keepsTags, traits);
+        return new JavaFacts(isRetired, container, kind, adapters, keepsTags, traits, wrappers);
     }
 }

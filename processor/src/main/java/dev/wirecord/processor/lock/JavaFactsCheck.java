@@ -40,6 +40,7 @@ final class JavaFactsCheck {
                 ? "is retired, so it is dropped from the values that have it"
                 : "is retired, so it is written as its default, which released programs then read"
                         + (NewFields.hasConvertedDefault(site.pair().declaration())
+                                        || !site.releasedFacts().wrappers().isEmpty()
                                         || !site.releasedFacts().adapters().isEmpty()
                                 ? " unless their wrapper or adapter rejects it"
                                 : "");

@@ -103,6 +103,7 @@ final class LockText {
         Stream.of(Trait.values()).filter(facts::has).forEach(trait -> line.append(" " + trait.keyword()));
         // The meaning outlives the Java type that gave it.
         line.append(hasFacts && JavaFacts.isStrict(meaning.kind()) && facts.kind() == Kind.PLAIN ? " plain" : "");
+        facts.wrappers().forEach(wrapper -> line.append(" wrapper ").append(wrapper));
         facts.adapters().forEach(adapter -> line.append(" adapter ").append(adapter));
         Kind kind = meaning.kind() == Kind.PLAIN ? facts.kind() : meaning.kind();
         line.append(kind == Kind.PLAIN ? "" : " as " + kind.keyword());

@@ -118,7 +118,8 @@ final class LockedLayouts {
                 adapters,
                 struct != null
                         && (struct.synthetic() ? field.conversion().keepsUnknownCases() : struct.keepsTaggedFields()),
-                traits);
+                traits,
+                AdapterNames.wrappers(field.conversion()));
     }
 
     private static LockedMeaning meaning(FieldModel field, StructModel owner, boolean inSet) {

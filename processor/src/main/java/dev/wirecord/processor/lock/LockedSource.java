@@ -77,6 +77,7 @@ final class LockedSource {
     private static Optional<String> type(LockedField field, boolean isEvent, boolean isRetired) {
         JavaFacts facts = field.facts();
         boolean isPlain = facts.adapters().isEmpty()
+                && facts.wrappers().isEmpty()
                 && facts.container() == JavaFacts.Container.LIST
                 && field.meaning().absent().isEmpty();
         if (!isPlain && !isRetired) {

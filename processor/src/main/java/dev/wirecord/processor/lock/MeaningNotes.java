@@ -34,6 +34,11 @@ final class MeaningNotes {
         } else if (!JavaFacts.isStrict(locked.kind()) && !JavaFacts.isStrict(now.kind())) {
             checkKind();
         }
+        if (!released.wrappers().equals(declared.wrappers())) {
+            note(
+                    "was " + wrapping(released) + ", and is now " + wrapping(declared),
+                    "If the two differ in their unit, or in the values that their constructors accept" + REVERT);
+        }
         boolean hadAbsent = !locked.absent().isEmpty() && !(locked.kind() == Kind.PLAIN && released.has(Trait.PLAIN));
         if (!now.absent().isEmpty() && !hadAbsent) {
             note(
@@ -43,6 +48,10 @@ final class MeaningNotes {
         if (comparison.locked().isResponse()) {
             checkResponse(whole);
         }
+    }
+
+    private static String wrapping(JavaFacts facts) {
+        return facts.wrappers().isEmpty() ? "not wrapped" : "wrapped in " + String.join(" and ", facts.wrappers());
     }
 
     private void checkKind() {

@@ -76,21 +76,28 @@ class JavaFactsTest extends OrderFixture {
     @Test
     void aListBecomesAMapWithANoteButNotTheReverse() throws IOException {
         release(with("List<Stamp>"));
-        release(with("Map<At, Integer>"), "[LockBytesChange] a became a Map");
+        release(with("Map<At, Integer>"), "[LockBytesChange] a became a Map", MEANING + " a was not wrapped");
 
         assertRejected("The collection of a is locked as map, but is now list", clean(), with("List<Stamp>"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            @(adapter = Micros.class) Instant | At
-            @(adapter = Micros.class) List<Instant> | At[]
+            @(adapter = Micros.class) List<Instant> | @(adapter = Micros.class) Instant[]
+            List<At> | At[]
             float | Float
             """)
     void acceptsEditsThatChangeNothing(String one, String other) throws IOException {
         release(with(one));
         release(with(other));
         release(with(one));
+    }
+
+    @Test
+    void anAdapterCanMoveIntoAWrapperAndBack() throws IOException {
+        release(with("@(adapter = Micros.class) Instant"));
+        release(with("At"), MEANING + " a was not wrapped");
+        release(with("@(adapter = Micros.class) Instant"), MEANING + " a was wrapped in At");
     }
 
     @Test

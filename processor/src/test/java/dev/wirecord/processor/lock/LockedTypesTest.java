@@ -74,6 +74,7 @@ class LockedTypesTest extends OrderFixture {
         Stream<String> changes = Stream.of(
                 "[LockMeaning] a" + suffix + " accepted any value",
                 "[LockMeaning] c" + suffix + " was a plain value",
+                "[LockMeaning] d" + suffix + " was not wrapped",
                 "[LockMeaning] f" + suffix + " is now empty where the wire has -1",
                 "[LockBytesChange] b" + suffix + " became a KafkaError",
                 "[LockBytesChange] g" + suffix + " became a Map");

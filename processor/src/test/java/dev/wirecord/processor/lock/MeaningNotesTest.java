@@ -21,6 +21,7 @@ class MeaningNotesTest extends OrderFixture {
             enum Status { #0 NEW }
             enum Lenient { #0 NEW, @KafkaUnknown OTHER }
             @KafkaValue record Cents(int value) {}
+            @KafkaValue record Dollars(int value) {}
             """;
 
     private static JavaFileObject with(String type) {
@@ -49,7 +50,8 @@ class MeaningNotesTest extends OrderFixture {
             int                       | @(absent = '-1') OptionalInt       | a is now empty where the wire has -1 | a is now a plain value
             float                     | @(absent = '0') Optional<Float>    | a is now empty where the wire has 0.0 | a is now a plain value
             @(nullable = '0+') String | Optional<String>                   | - | -
-            int                       | Cents                              | - | -
+            int                       | Cents                              | a was not wrapped, and is now wrapped in Cents | a was wrapped in Cents, and is now not
+            Set<Cents>                | Set<Dollars>                       | a was wrapped in Cents, and is now wrapped in Dollars | a was wrapped in Dollars
             List<String>              | Collection<String>                 | - | -
             @(defaultValue = '3') int | @(defaultValue = '5') int          | - | -
             """)

@@ -18,6 +18,8 @@ class ReleasedLocksTest {
 
     private static final String FACTS = ",? (retired|set|map|keeps-tags|adapter \\S+|as float32|as decimal)(?= |$)";
 
+    private static final String FORMAT_3_FACTS = " (ignorable|open|wrapper \\S+)(?= |$)";
+
     @ParameterizedTest
     @CsvSource({"., shop", "types, billing"})
     void passesCheckModeBeforeAndAfterItsMigration(String release, String program, @TempDir Path directory)
@@ -43,9 +45,11 @@ class ReleasedLocksTest {
         Compilation.compile(sources, directory.resolve("again"), option, "-Awirecord.lock.mode=check", "-proc:only");
     }
 
+    /** Returns the lines of a lock without its comments, and without what format 3 adds to them. */
     static List<String> entries(String lock) {
         return lock.lines()
                 .filter(line -> !line.startsWith("#") && !line.matches("format \\d| {2}hash .*"))
+                .map(line -> line.replaceAll(FORMAT_3_FACTS, ""))
                 .toList();
     }
 }

@@ -92,7 +92,7 @@ class ReleasedRangesTest {
         List<String> missing = new ArrayList<>(ReleasedLocksTest.entries(Files.readString(LOCK)));
 
         // A later format may add lines.
-        Files.readAllLines(updatedLock).forEach(missing::remove);
+        ReleasedLocksTest.entries(Files.readString(updatedLock)).forEach(missing::remove);
 
         assertEquals(List.of(), missing);
     }

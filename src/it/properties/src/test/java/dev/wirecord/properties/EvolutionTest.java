@@ -124,7 +124,7 @@ class EvolutionTest {
         Releases releases = new Releases(new RandomEdits(random, "p" + number), List.of(Edit.ADD_FIELD), 1);
         Step ours = releases.branch(number % 3 < 2 ? Edit.ADD_FIELD : Scalar.pick(random, compatible));
         // Some edits leave the lock as it is, so that it merges cleanly.
-        Edit other = number % 6 == 1 ? Edit.WRAP : Scalar.pick(random, compatible);
+        Edit other = number % 6 == 1 ? Edit.RENAME_COMPONENT_ONLY : Scalar.pick(random, compatible);
         Step theirs = releases.branch(number % 3 == 0 ? Edit.ADD_FIELD : other);
         List<Edit> both =
                 Stream.concat(ours.edits().stream(), theirs.edits().stream()).toList();
