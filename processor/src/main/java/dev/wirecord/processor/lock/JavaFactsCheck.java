@@ -26,6 +26,11 @@ final class JavaFactsCheck {
             // The codec skips the field, so its last live declaration is the one that matters if it is restored.
             return locked.withRetired(now.retired());
         }
+        if (locked.retired() && site.scope().set() != null) {
+            note(
+                    site,
+                    "is restored in the elements of a Set, so released programs reject elements that differ only in it");
+        }
         checkAdapters(site, locked.adapters(), now.adapters());
         checkContainer(site, locked.container(), now.container());
         checkKind(site, locked.kind(), now.kind());

@@ -44,10 +44,14 @@ class LockedSetsTest extends OrderFixture {
     }
 
     @Test
-    void retiringATagInTheElementsGetsANote() throws IOException {
+    void retiringAndRestoringATagInTheElementsGetANote() throws IOException {
         release(order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"));
         release(
                 order("0", "Set<R> r", "record R(int a) { @KafkaRetired record Retired(@(tag = 0) int b) {} }"),
                 "[LockBytesChange] Retired.b is retired in the elements of a Set");
+        release(
+                order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"),
+                "[LockTagRestored] b",
+                "[LockBytesChange] b is restored in the elements of a Set");
     }
 }
