@@ -142,8 +142,12 @@ final class ExpectedRead {
         }
         List<Member> kept = new ArrayList<>();
         for (Member member : unmatched) {
+            // Inside a kept tag, a nested tag can move to a version that lacks it.
+            boolean isMoved = isFromOtherVersion
+                    && member.field().tag() >= 0
+                    && !member.field().versions().contains(version);
             boolean isTagged =
-                    member.field().tagged().contains(version) || sent.kept().contains(member);
+                    member.field().tagged().contains(version) || sent.kept().contains(member) || isMoved;
             if (member.isDefault() && !(isTagged && member.hasNanDefault())) {
                 mayChangeBytes |= hasNotedNanDefault(member);
             } else if (struct.retired().stream().anyMatch(retired -> isSame(member, retired))) {
