@@ -113,6 +113,8 @@ public final class ModelFactory {
         FieldType type = KafkaTypes.isArray(field) ? new ArrayType(single) : single;
         Carrier element = field.type().carrier() == Carrier.LIST ? field.type().element() : KafkaTypes.carrier(field);
         FieldSchema schema = schema(field, type, owner);
+        // A field from a schema file rejects null as Kafka's own classes do.
+        boolean isImported = field.logicalType() == null;
         return new FieldModel(
                 schema,
                 field.component(),
@@ -122,7 +124,7 @@ public final class ModelFactory {
                 element,
                 struct,
                 owner.retired().contains(field),
-                isData && rejectsNull(field, schema) && hasEnded(schema, owner),
+                isData && !isImported && rejectsNull(field, schema) && hasEnded(schema, owner),
                 owner.isSealedEvent());
     }
 
