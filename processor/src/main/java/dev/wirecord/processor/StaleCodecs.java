@@ -72,10 +72,9 @@ final class StaleCodecs {
     }
 
     private boolean isStale(MessageModel message) {
-        List<ClassName> dependencies = CodecFingerprint.dependencies(message);
         ClassName name = message.codecName();
         TypeElement codec = elements.getTypeElement(name.canonicalName());
-        if (dependencies.isEmpty() || codec == null) {
+        if (CodecFingerprint.dependencies(message).isEmpty() || codec == null) {
             return false;
         }
         // A compilation that failed has left a source that was never checked, and that javac prefers to the class.
@@ -89,9 +88,9 @@ final class StaleCodecs {
                 .map(VariableElement::getConstantValue)
                 .findFirst()
                 .map(fingerprint -> !fingerprint.equals(CodecFingerprint.of(message)))
-                // Earlier releases wrote no fingerprint.
-                .orElseGet(() -> dependencies.stream()
-                        .anyMatch(type -> compiled.has(elements.getTypeElement(type.canonicalName()))));
+                // Earlier releases wrote none. Their codec may be correct, and -Xlint:processing warns if it is
+                // replaced.
+                .orElse(false);
     }
 
     private long lastModified(StandardLocation location, ClassName type, String extension) {
