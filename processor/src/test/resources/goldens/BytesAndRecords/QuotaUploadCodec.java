@@ -165,6 +165,7 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
                         .nullable("1+")
                         .about("record batches as they are"));
         return schemaOf(List.of(), false, quotaUpload,
-                "Bytes in all ways that there are.");
+                "Bytes in all ways that there are.\n"
+                        + "[wirecord: draft=none]");
     }
 }

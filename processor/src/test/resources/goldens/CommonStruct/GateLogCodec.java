@@ -258,6 +258,7 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
                 FieldSchema.array("Cars", car)
                         .about("the cars that wait"));
         return schemaOf(List.of(), false, gateLog,
-                "What passed a gate: in version 2 the gate is as it was in version 1, and the cars in it are not.");
+                "What passed a gate: in version 2 the gate is as it was in version 1, and the cars in it are not.\n"
+                        + "[wirecord: draft=none]");
     }
 }

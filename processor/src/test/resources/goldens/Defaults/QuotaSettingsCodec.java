@@ -400,6 +400,7 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
                         .defaultText("null")
                         .about("a struct that is null by default"));
         return schemaOf(List.of(), false, quotaSettings,
-                "Settings that all have a default, none of them in version 0.");
+                "Settings that all have a default, none of them in version 0.\n"
+                        + "[wirecord: draft=none]");
     }
 }

@@ -143,6 +143,7 @@ public final class SessionKeyCodec extends MessageCodec<SessionKey> {
                 FieldSchema.of("Mobile", ScalarType.BOOL)
                         .about("whether the device is mobile"));
         return schemaOf(List.of(), false, sessionKey,
-                "A key whose size is known at compile time.");
+                "A key whose size is known at compile time.\n"
+                        + "[wirecord: draft=none]");
     }
 }

@@ -550,7 +550,8 @@ public final class OrderCodec extends MessageCodec<Order> {
                         .tagged(1, "0+"));
         StructSchema order = StructSchema.of(
                 "Order",
-                FieldSchema.of("Id", ScalarType.UUID),
+                FieldSchema.of("Id", ScalarType.UUID)
+                        .about("[wirecord: plain wrapper=value]"),
                 FieldSchema.of("Status", ScalarType.INT8)
                         .about("[wirecord: enum fallback codes=0:NEW,1:PAID]"),
                 FieldSchema.of("PlacedAt", ScalarType.INT64)
@@ -569,10 +570,10 @@ public final class OrderCodec extends MessageCodec<Order> {
                         .about("[wirecord: sealed codes=0:Card,1:Cash]")
                         .tagged(1, "0+"),
                 FieldSchema.of("Discount", ScalarType.INT32)
-                        .about("Retired.")
+                        .about("Retired. [wirecord: plain retired]")
                         .tagged(0, "0+"));
         return schemaOf(List.of(), false, order,
-                "");
+                "[wirecord: draft=none]");
     }
 
     private record DecimalStruct(int scale, byte[] unscaled) {

@@ -197,6 +197,7 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
                 FieldSchema.array("Ids", ScalarType.UUID)
                         .about("ids in a list"));
         return schemaOf(List.of(), false, quotaStatistics,
-                "Numbers about quotas.");
+                "Numbers about quotas.\n"
+                        + "[wirecord: draft=none]");
     }
 }

@@ -239,6 +239,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                         .about("when the client gives up")
                         .tagged(0, "1+"));
         return schemaOf(List.of(), true, describeQuotaRequest,
-                "Asks for quotas, as a proxy would have it.");
+                "Asks for quotas, as a proxy would have it.\n"
+                        + "[wirecord: draft=1]");
     }
 }

@@ -141,6 +141,7 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
                         .versions("1+")
                         .about("several addresses"));
         return schemaOf(List.of(), false, quotaPlace,
-                "Numbers that are never negative.");
+                "Numbers that are never negative.\n"
+                        + "[wirecord: draft=none]");
     }
 }

@@ -1,5 +1,5 @@
 @import dev.wirecord.explorer.site.VersionPage
-@import dev.wirecord.logical.Events
+@import dev.wirecord.logical.MessageAbout
 @import dev.wirecord.schema.MessageSchema
 @import java.util.List
 @param VersionPage page
@@ -10,7 +10,7 @@
 <p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">v${page.version()}</span></h1>
 @for(var message : documented)
-<p class="lead javadoc">@if(subject.isApi())<b>${message.name()}:</b> @endif${Events.documentation(message)}</p>
+<p class="lead javadoc">@if(subject.isApi())<b>${message.name()}:</b> @endif${MessageAbout.documentation(message)}</p>
 @endfor
 <nav class="versions" aria-label="Versions">
 <ol>

@@ -66,7 +66,7 @@ public abstract class MessageCodec<T> {
      * Creates a codec that supports {@linkplain #lowestVersionIn version ranges}, and so overrides
      * {@link #nextCandidateVersion} unless every version carries every value.
      *
-     * @param stableVersions the versions that are not drafts; a schema has that fact only for requests
+     * @param stableVersions the versions that are not drafts
      */
     @SuppressWarnings("this-escape") // a VersionedCodec keeps the codec and asks it nothing yet
     protected MessageCodec(

@@ -1,7 +1,7 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.logical.About;
-import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -88,7 +88,7 @@ public final class SchemaPrinter {
                     + message.listeners().stream().map(JsonText::quoted).collect(Collectors.joining(", ", "[", "]")));
         }
         attributes.add(text("name", message.name()));
-        String about = isForDisplay ? Events.documentation(message) : message.about();
+        String about = isForDisplay ? MessageAbout.documentation(message) : message.about();
         attributes.add(comments(about) + text("validVersions", message.versions()));
         // Kafka's generator rejects the attribute on other message types.
         if (message.latestVersionUnstable() && message.type() == MessageType.REQUEST) {

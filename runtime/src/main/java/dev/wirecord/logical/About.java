@@ -10,9 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class About {
 
-    /** The documentation of a retired field that keeps its position. Schemas contain it, so it must not change. */
-    public static final String RETIRED_UNTAGGED = "Retired: writers send its default, and readers skip it.";
-
     // The text becomes a string constant, which javac limits to 65,534 bytes.
     static final int MAX_BYTES = 65_000;
 
@@ -25,19 +22,20 @@ public final class About {
     private About() {}
 
     /**
-     * Returns the {@code about} text that gives a field a type. A plain field gets a marker only if it would otherwise
-     * be mistaken for another type, so documentation cannot imitate one.
+     * Returns the {@code about} text that gives a field a type. A plain field without facts gets a marker only if it
+     * would otherwise be mistaken for another type, so documentation cannot imitate one.
      *
      * @param field the field, with its documentation as {@code about}
      */
-    public static String write(FieldSchema field, LogicalType type) {
+    public static String write(FieldSchema field, LogicalType type, SourceFacts facts) {
         String text = field.about();
         if (type.equals(LogicalType.PLAIN)
+                && facts.equals(SourceFacts.NONE)
                 && Marker.indexIn(text) < 0
                 && typeOf(field).equals(type)) {
             return text;
         }
-        String marker = Marker.format(type);
+        String marker = Marker.format(type, facts);
         return text.isEmpty() ? marker : Marker.prefix(text, MAX_BYTES - Marker.bytes(marker)) + " " + marker;
     }
 
@@ -51,11 +49,6 @@ public final class About {
     public static String documentation(FieldSchema field) {
         int marker = Marker.indexIn(field.about());
         return marker < 0 ? field.about() : field.about().substring(0, marker).strip();
-    }
-
-    /** Returns whether the field is retired, and has a position although it has no record component. */
-    public static boolean isRetiredUntagged(FieldSchema field) {
-        return field.about().startsWith(RETIRED_UNTAGGED);
     }
 
     static LogicalType typeOf(FieldSchema field) {

@@ -5,44 +5,16 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.util.Optional;
 
-/**
- * Identifies the schema of a {@code @KafkaEvent}, and defines the versions that writers use for it by default. The marker
- * is the last line of the message's {@code about}, which an exported schema keeps as a comment.
- */
+/** Identifies the schema of a {@code @KafkaEvent}, and defines the versions that writers use for it by default. */
 public final class Events {
-
-    // Exported schemas and compiled codecs contain it, so it must not change.
-    private static final String MARKER = "[wirecord: event]";
 
     private static final int FIRST_VERSION = 1;
 
     private Events() {}
 
-    /** Returns the {@code about} text of a message. Documentation cannot imitate the marker. */
-    public static String about(String documentation, boolean isEvent) {
-        String text = withoutMarker(documentation);
-        if (!isEvent) {
-            return text;
-        }
-        return text.isEmpty() ? MARKER : Marker.prefix(text, About.MAX_BYTES) + "\n" + MARKER;
-    }
-
     /** Returns whether the message was declared with {@code @KafkaEvent}. */
     public static boolean isEvent(MessageSchema message) {
-        return message.about().endsWith(MARKER);
-    }
-
-    /** Returns the message's documentation without the marker. */
-    public static String documentation(MessageSchema message) {
-        return withoutMarker(message.about());
-    }
-
-    private static String withoutMarker(String about) {
-        String text = about;
-        while (text.endsWith(MARKER)) {
-            text = text.substring(0, text.length() - MARKER.length()).strip();
-        }
-        return text;
+        return MessageAbout.isEvent(message);
     }
 
     /**

@@ -31,7 +31,7 @@ final class Marker {
         return isWord && about.indexOf(']', start) == about.length() - 1 ? start : -1;
     }
 
-    static String format(LogicalType type) {
+    static String format(LogicalType type, SourceFacts facts) {
         StringBuilder text = new StringBuilder(START).append(type.kind().keyword());
         text.append(type.isSet() ? " set" : "");
         text.append(type.unknown() == Unknown.REPLACED ? " fallback" : "");
@@ -39,7 +39,8 @@ final class Marker {
         text.append(type.absent().isEmpty() ? "" : " " + ABSENT + type.absent());
         List<String> codes = new ArrayList<>();
         type.codes().forEach((code, name) -> codes.add(code + ":" + name));
-        return text.append(list(CODES, codes))
+        return text.append(facts.format())
+                .append(list(CODES, codes))
                 .append(list(NAMES, type.names()))
                 .append(']')
                 .toString();
@@ -53,7 +54,7 @@ final class Marker {
 
     /** Parses a marker. A malformed one means plain. */
     static LogicalType parse(String marker) {
-        List<String> words = split(marker.substring(START.length(), marker.length() - 1), " ");
+        List<String> words = words(marker);
         for (Kind kind : Kind.values()) {
             if (kind.keyword().equals(words.get(0))) {
                 try {
@@ -64,6 +65,11 @@ final class Marker {
             }
         }
         return LogicalType.PLAIN;
+    }
+
+    /** Returns the kind and the attributes of a marker. */
+    static List<String> words(String marker) {
+        return split(marker.substring(START.length(), marker.length() - 1), " ");
     }
 
     private static LogicalType withAttributes(LogicalType bare, List<String> words) {

@@ -26,7 +26,7 @@ class LogicalTypeTest {
         FieldSchema field =
                 FieldSchema.array("States", ScalarType.INT8).about(about).build();
 
-        assertEquals(about, About.write(field(ScalarType.INT8, "The states"), type));
+        assertEquals(about, About.write(field(ScalarType.INT8, "The states"), type, SourceFacts.NONE));
         assertEquals(type, LogicalType.of(field));
         assertEquals("The states. Enum codes: -1 = LOST, 2 = PAID.", About.describe(field));
     }
@@ -43,7 +43,8 @@ class LogicalTypeTest {
                 "Retries [wirecord: of a later release]"
             })
     void documentationCannotImitateAType(String text) {
-        FieldSchema field = field(ScalarType.INT16, About.write(field(ScalarType.INT16, text), LogicalType.PLAIN));
+        FieldSchema field = field(
+                ScalarType.INT16, About.write(field(ScalarType.INT16, text), LogicalType.PLAIN, SourceFacts.NONE));
 
         assertEquals(LogicalType.PLAIN, LogicalType.of(field));
         assertEquals(text, About.describe(field));
@@ -53,7 +54,7 @@ class LogicalTypeTest {
     void ordinaryDocumentationGetsNoMarker() {
         String text = "How often to retry after a Kafka error code.";
 
-        assertEquals(text, About.write(field(ScalarType.INT16, text), LogicalType.PLAIN));
+        assertEquals(text, About.write(field(ScalarType.INT16, text), LogicalType.PLAIN, SourceFacts.NONE));
         assertEquals(LogicalType.PLAIN, LogicalType.of(field(ScalarType.INT16, text)));
     }
 

@@ -1,8 +1,10 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.logical.About;
-import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.processor.conversion.Plain;
+import dev.wirecord.processor.conversion.WrapperComponents;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.RecordElements;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Turns a declaration in which no check found a problem into the model. */
 public final class ModelFactory {
@@ -46,23 +49,36 @@ public final class ModelFactory {
     public static MessageModel message(MessageDeclaration message) {
         boolean isData = message.type().value() == MessageType.DATA;
         StructModel body = new ModelFactory(new StructVersions(message), isData).structModel(message.body());
+        Versions versions = Versions.parse(message.versions().value());
+        Versions draft = draft(message, versions);
         MessageSchema schema = new MessageSchema(
                 body.schema().name(),
                 message.type().value(),
                 message.apiKey().value(),
-                Versions.parse(message.versions().value()),
+                versions,
                 Versions.parse(message.flexible().value()),
                 message.listeners().value(),
                 // Kafka's generator rejects the flag on other types.
                 message.type().value() == MessageType.REQUEST
                         && message.latestVersionUnstable().value(),
                 body.schema(),
-                Events.about(message.body().about(), message.isEvent()));
-        Versions versions = schema.versions();
-        Versions stable = message.latestVersionUnstable().value() && !versions.isNone()
-                ? versions.subtract(Versions.from(versions.highest())).orElseThrow()
-                : versions;
-        return new MessageModel(schema, body, stable);
+                MessageAbout.write(message.body().about(), statedDraft(message, versions, draft), message.isEvent()));
+        return new MessageModel(schema, body, versions.subtract(draft).orElseThrow());
+    }
+
+    private static Versions draft(MessageDeclaration message, Versions versions) {
+        return message.latestVersionUnstable().value() && !versions.isNone()
+                ? Versions.range(versions.highest(), versions.highest())
+                : Versions.NONE;
+    }
+
+    /** Returns what the schema says about a draft. Tools need that only where they choose a version for stored values. */
+    private static Optional<Versions> statedDraft(MessageDeclaration message, Versions versions, Versions draft) {
+        if (message.isImported()) {
+            return MessageAbout.draft(message.body().about());
+        }
+        boolean hasChoice = message.type().value() == MessageType.DATA && versions.lowest() < versions.highest();
+        return hasChoice || !draft.isNone() ? Optional.of(draft) : Optional.empty();
     }
 
     /** The model of a record that occurs in messages. */
@@ -157,9 +173,33 @@ public final class ModelFactory {
             schema.tagged(field.tag().value(), range(tagged, owner));
         }
         if (field.logicalType() != null) {
-            schema.about(About.write(schema.build(), field.logicalType()));
+            schema.about(About.write(schema.build(), field.logicalType(), sourceFacts(field, owner)));
         }
         return schema.build();
+    }
+
+    private static SourceFacts sourceFacts(FieldDeclaration field, StructDeclaration owner) {
+        if (owner.retired().contains(field)) {
+            return SourceFacts.OF_RETIRED;
+        }
+        String name = field.name().value();
+        boolean hasOwnName = !owner.synthetic()
+                && !field.component().equals(Character.toLowerCase(name.charAt(0)) + name.substring(1));
+        WrapperComponents wrappers = WrapperComponents.of(field.type().conversion());
+        return new SourceFacts(
+                /* isRetired= */ false,
+                hasOwnName ? field.component() : "",
+                wrappers.ofValue(),
+                wrappers.ofKeys(),
+                field.logicalType().isSet()
+                        && field.struct() != null
+                        && !field.struct().synthetic()
+                        && dropsTags(field.struct()));
+    }
+
+    private static boolean dropsTags(StructDeclaration struct) {
+        return struct.taggedFields().isEmpty()
+                && struct.fields().stream().allMatch(field -> field.struct() == null || dropsTags(field.struct()));
     }
 
     private static boolean isZeroCopy(FieldDeclaration field) {

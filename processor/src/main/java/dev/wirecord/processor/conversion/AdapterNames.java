@@ -46,7 +46,8 @@ public record AdapterNames(List<String> own, List<String> ofFirstMember) {
         return adapter.owner().canonicalName() + "(" + type + ")";
     }
 
-    private static @Nullable Conversion inner(Conversion conversion) {
+    /** Returns the next conversion inside one, which for a map is that of its keys. */
+    static @Nullable Conversion inner(Conversion conversion) {
         if (conversion instanceof UserConversion user) {
             return user.inner();
         }

@@ -89,6 +89,7 @@ public final class DeclarationReader {
                 flexible,
                 message.texts("listeners", List.of()),
                 message.flag("latestVersionUnstable"),
+                context.isImported(root),
                 readResponse(root));
     }
 

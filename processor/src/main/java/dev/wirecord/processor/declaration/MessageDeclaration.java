@@ -14,6 +14,7 @@ import java.util.List;
  * @param flexible its flexible versions
  * @param listeners where a request is served
  * @param latestVersionUnstable whether the highest version is hidden
+ * @param isImported whether the message is from a schema file
  * @param response what the record names as the answer in {@code KafkaRequest<...>}, or null
  */
 public record MessageDeclaration(
@@ -24,6 +25,7 @@ public record MessageDeclaration(
         Located<String> flexible,
         Located<List<String>> listeners,
         Located<Boolean> latestVersionUnstable,
+        boolean isImported,
         ResponseDeclaration response) {
 
     /** Returns whether the record has {@code @KafkaEvent}. Its defaults have been applied to the fields. */

@@ -2,7 +2,6 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaRetired;
-import dev.wirecord.logical.About;
 import java.util.Comparator;
 import java.util.List;
 import javax.lang.model.element.RecordComponentElement;
@@ -32,6 +31,8 @@ final class RetiredReader {
 
     private String about(RecordComponentElement component) {
         AnnotationReader field = context.annotation(RecordElements.fieldBehind(component), KafkaField.class);
-        return field.text("after", "").written() ? About.RETIRED_UNTAGGED : "Retired.";
+        return field.text("after", "").written()
+                ? "Retired: writers send its default, and readers skip it."
+                : "Retired.";
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
  *
  * @param schema the message
  * @param body its fields
- * @param stableVersions its versions without the draft, which the schema marks only for requests
+ * @param stableVersions its versions without the draft
  */
 public record MessageModel(MessageSchema schema, StructModel body, Versions stableVersions) {
 

@@ -98,6 +98,7 @@ final class MessageUpgrade {
                         current.flexible(),
                         current.listeners(),
                         current.latestVersionUnstable(),
+                        current.isImported(),
                         current.response()),
                 members,
                 false);

@@ -90,6 +90,7 @@ public final class SchemaReader {
                 flexible,
                 lacksKey ? schema.located(List.of()) : schema.texts("listeners"),
                 lacksKey ? schema.located(false) : schema.flag("latestVersionUnstable"),
+                /* isImported= */ true,
                 null));
     }
 

@@ -19,6 +19,7 @@ import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.OpenEnum;
@@ -121,7 +122,7 @@ class EventsTest {
         assertEquals(Versions.range(1, 1), schema.versions());
         assertEquals(Versions.ALL, schema.flexible());
         assertTrue(Events.isEvent(schema));
-        assertEquals("An order.", Events.documentation(schema));
+        assertEquals("An order.", MessageAbout.documentation(schema));
         assertFalse(Events.isEvent(codec(Sent.class).schema()));
         assertBytes(ORDER, new Order(7L, null, 2, AT), 1);
     }

@@ -1,6 +1,6 @@
 package dev.wirecord.testing;
 
-import dev.wirecord.logical.About;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.type.TaggedFields;
@@ -83,10 +83,12 @@ final class RecordAccess {
                 .filter(component -> component.getType() != TaggedFields.class)
                 .map(RecordComponent::getName)
                 .toList();
+        // A record that was imported from the schema has components for retired fields too.
         List<FieldSchema> fields = struct.fields().stream()
-                .filter(field -> !About.isRetiredUntagged(field))
+                .filter(field -> names.size() == struct.fields().size()
+                        || !SourceFacts.of(field).isRetired())
                 .toList();
-        // Retired tags follow the fields that have a component.
+        // In the codecs of earlier releases, unmarked retired tags follow the fields that have a component.
         if (fields.size() < names.size() || !fields.stream().skip(names.size()).allMatch(FieldSchema::hasTag)) {
             return Map.of();
         }

@@ -1,8 +1,8 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.io.SerializedString;
-import dev.wirecord.logical.About;
 import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -50,7 +50,7 @@ final class Member {
     private static MissingFields omission(MessageSchema message, int version, FieldSchema field) {
         if ((field.isNullByDefault() && field.isNullable(version))
                 || !LogicalType.of(field).absent().isEmpty()
-                || About.isRetiredUntagged(field)) {
+                || SourceFacts.of(field).isRetired()) {
             return MissingFields.OPTIONAL;
         }
         return field.versions().contains(message.versions()) ? MissingFields.DEFAULT : MissingFields.VERSIONED;

@@ -4,7 +4,7 @@ import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
-import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class Site {
     private String version(VersionPage page) {
         List<MessageSchema> documented = page.subject().messages().stream()
                 .filter(message -> customNames.contains(message.name())
-                        && !Events.documentation(message).isBlank())
+                        && !MessageAbout.documentation(message).isBlank())
                 .toList();
         return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented));
     }

@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.versions;
 
-import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class VersionNotes {
     /** All that the comments say, in pieces that begin where they speak of other versions. */
     public static List<String> all(MessageSchema message) {
         return NEXT_NOTE
-                .splitAsStream(Events.documentation(message))
+                .splitAsStream(MessageAbout.documentation(message))
                 .map(note -> note.strip().replaceAll("\\s+", " "))
                 .toList();
     }

@@ -1,0 +1,67 @@
+package dev.wirecord.logical;
+
+import dev.wirecord.schema.FieldSchema;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a field's Java declaration says besides its type. These are attributes of the field's {@link Marker}, which the
+ * parsers of earlier releases ignore.
+ *
+ * @param isRetired whether the record has no component for the field, so that codecs never write a value for it
+ * @param component the name of the component if the field's JSON name differs from it, and otherwise empty
+ * @param wrappers the component names of the {@code @KafkaValue} records around the value or its elements, outermost first
+ * @param keyWrappers the same for the keys of a map
+ * @param dropsTags whether the field is a set of records of which none, at any depth, keeps unknown tagged fields
+ */
+public record SourceFacts(
+        boolean isRetired, String component, List<String> wrappers, List<String> keyWrappers, boolean dropsTags) {
+
+    /** The facts of an ordinary field. */
+    public static final SourceFacts NONE = new SourceFacts(false, "", List.of(), List.of(), false);
+
+    /** The facts of a retired field. */
+    public static final SourceFacts OF_RETIRED = new SourceFacts(true, "", List.of(), List.of(), false);
+
+    // Exported schemas and compiled codecs contain these, so they must not change.
+    private static final String RETIRED = "retired";
+    private static final String COMPONENT = "component=";
+    private static final String WRAPPER = "wrapper=";
+    private static final String KEY_WRAPPER = "key-wrapper=";
+    private static final String DROPS_TAGS = "drops-tags";
+
+    /** Parses the facts of a field. The result is not cached. */
+    public static SourceFacts of(FieldSchema field) {
+        int start = Marker.indexIn(field.about());
+        if (start < 0) {
+            return NONE;
+        }
+        List<String> words = Marker.words(field.about().substring(start));
+        List<String> component = values(words, COMPONENT);
+        return new SourceFacts(
+                words.contains(RETIRED),
+                component.isEmpty() ? "" : component.get(0),
+                values(words, WRAPPER),
+                values(words, KEY_WRAPPER),
+                words.contains(DROPS_TAGS));
+    }
+
+    private static List<String> values(List<String> words, String attribute) {
+        List<String> values = new ArrayList<>();
+        for (String word : words) {
+            if (word.startsWith(attribute)) {
+                values.add(word.substring(attribute.length()));
+            }
+        }
+        return List.copyOf(values);
+    }
+
+    /** Returns the attributes, each after a space. */
+    String format() {
+        StringBuilder text = new StringBuilder(isRetired ? " " + RETIRED : "");
+        text.append(component.isEmpty() ? "" : " " + COMPONENT + component);
+        wrappers.forEach(name -> text.append(' ').append(WRAPPER).append(name));
+        keyWrappers.forEach(name -> text.append(' ').append(KEY_WRAPPER).append(name));
+        return text.append(dropsTags ? " " + DROPS_TAGS : "").toString();
+    }
+}
