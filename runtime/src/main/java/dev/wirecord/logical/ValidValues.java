@@ -46,9 +46,18 @@ public final class ValidValues {
 
     /** Returns whether the field is an enum whose codec rejects every value that its type does not list. */
     public static boolean isClosedEnum(FieldSchema field) {
+        return isCompleteEnum(field, LogicalType.Unknown.REJECTED);
+    }
+
+    /** Returns whether the field is an enum whose codec reads every value that its type does not list as one constant. */
+    public static boolean hasFallback(FieldSchema field) {
+        return isCompleteEnum(field, LogicalType.Unknown.REPLACED);
+    }
+
+    private static boolean isCompleteEnum(FieldSchema field, LogicalType.Unknown unknown) {
         LogicalType type = LogicalType.of(field);
         return type.kind() == Kind.ENUM
-                && type.unknown() == LogicalType.Unknown.REJECTED
+                && type.unknown() == unknown
                 && Marker.bytes(field.about()) <= MAX_COMPLETE_MARKER_BYTES;
     }
 

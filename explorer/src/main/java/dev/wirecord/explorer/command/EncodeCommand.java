@@ -13,6 +13,7 @@ import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonTemplate;
+import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
@@ -88,9 +89,8 @@ public final class EncodeCommand implements Callable<Integer> {
         CodecRegistry registry = CodecRegistry.load();
         MessageSchema schema = chosen.schema(chosen.registry(registry));
         Optional<Versions> range = prefix.isGiven() ? prefix.range(schema, target.version()) : Optional.empty();
-        int version = range.map(versions ->
-                        Math.min(versions.highest(), schema.versions().highest()))
-                .orElseGet(() -> chosen.version(schema));
+        int version =
+                range.map(versions -> WriteRanges.highest(schema, versions)).orElseGet(() -> chosen.version(schema));
         if (template.isGiven(text != null || file != null)) {
             boolean isCustom = CustomNames.in(registry).contains(schema.name());
             template.print(schema, version, JsonTemplate.of(schema, version, isCustom), next(schema, version));

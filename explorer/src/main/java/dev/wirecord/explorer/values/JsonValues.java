@@ -1,11 +1,18 @@
 package dev.wirecord.explorer.values;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.json.SchemaJson;
 import dev.wirecord.json.WirecordJsonException;
+import dev.wirecord.json.internal.ConsoleLines;
+import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.JsonTextException;
+import dev.wirecord.json.internal.JsonTexts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
 
 /** Encodes a sequence of JSON objects, which may be JSON lines or span several lines each. */
 public final class JsonValues {
@@ -13,12 +20,12 @@ public final class JsonValues {
     private JsonValues() {}
 
     /**
-     * Returns the bytes of each object.
+     * Returns the bytes of each object. It may be a line of the console formatter.
      *
-     * @param encoder a call of {@link SchemaJson}
+     * @param encoder a call of {@link SchemaJson}; it gets the object and its member {@code _version}
      * @throws InputException if a value is invalid; with several values, it names the line
      */
-    public static List<byte[]> encode(String text, Function<String, byte[]> encoder) {
+    public static List<byte[]> encode(String text, BiFunction<String, OptionalInt, byte[]> encoder) {
         List<byte[]> values = new ArrayList<>();
         int start = skipWhitespace(text, text.startsWith("\ufeff") ? 1 : 0);
         do {
@@ -30,8 +37,10 @@ public final class JsonValues {
                         + " produce it with its key: echo 'KEY:' | kcat -P -Z -K: ...");
             }
             try {
-                values.add(encoder.apply(json));
-            } catch (WirecordJsonException e) {
+                JsonNode members = consoleMembers(json);
+                values.add(ConsoleLines.rawBytes(members)
+                        .orElseGet(() -> encoder.apply(json, ConsoleLines.version(members))));
+            } catch (WirecordJsonException | IllegalArgumentException e) {
                 throw invalid(text, start, e, values.isEmpty() && next == text.length());
             }
             start = next;
@@ -39,7 +48,18 @@ public final class JsonValues {
         return values;
     }
 
-    private static InputException invalid(String text, int start, WirecordJsonException error, boolean isOnly) {
+    /** Parses an object only if it may have a member that the console formatter adds. */
+    private static JsonNode consoleMembers(String json) {
+        try {
+            return json.contains(JsonNames.VERSION) || json.contains(ConsoleLines.BASE64)
+                    ? JsonTexts.parseAnyNumbers(json)
+                    : MissingNode.getInstance();
+        } catch (JsonTextException reportedByTheEncoder) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static InputException invalid(String text, int start, RuntimeException error, boolean isOnly) {
         long line = line(text, start);
         String place = isOnly && line == 1 ? "" : "in the value that starts on line " + line + ": ";
         return new InputException(place + error.getMessage());

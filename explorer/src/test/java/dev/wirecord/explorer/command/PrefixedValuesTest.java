@@ -84,6 +84,28 @@ class PrefixedValuesTest {
     }
 
     @Test
+    void encodeAcceptsTheLinesOfTheConsoleFormatter() {
+        String versioned = "{\"_version\":1," + SALE_JSON.substring(1);
+        String unreadable = "{\"_error\":\"unsupported version\",\"_base64\":\"e30=\"}";
+
+        assertEquals(
+                encode(SALE_JSON, "-v 1").expect(0).out() + "7b7d\n",
+                encode(versioned + "\n" + unreadable, "").expect(0).out());
+        assertEquals(hexLine(SALE), encode(versioned, "-v 0-0").expect(0).out());
+        assertContains(
+                encode(versioned.replace(":1,\"total", ":7,\"total"), "")
+                        .expect(1)
+                        .err(),
+                "_version must be in 0-1, but was 7");
+        assertContains(encode("{\"_base64\":7}", "").expect(1).err(), "_base64 must be a string");
+        assertContains(
+                encode("{\"key\":\"k\",\"value\":" + versioned + "}", "")
+                        .expect(1)
+                        .err(),
+                "jq .value");
+    }
+
+    @Test
     void encodeWritesRawValuesForAProducer() {
         ByteArrayOutputStream raw = new ByteArrayOutputStream();
         PrintStream before = System.out;

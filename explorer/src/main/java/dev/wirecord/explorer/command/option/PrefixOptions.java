@@ -5,7 +5,7 @@ import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.values.Delimiter;
 import dev.wirecord.explorer.values.JsonValues;
 import dev.wirecord.json.SchemaJson;
-import dev.wirecord.logical.Events;
+import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
@@ -29,7 +29,8 @@ public final class PrefixOptions {
             names = "--prefixed",
             description = "Write a record value as the serde does: an int16 version, then the body. The input may have"
                     + " several JSON objects. --version may be a range such as 1+ or 1-2, of which the lowest version"
-                    + " that loses nothing is used; by default, 1+ for a @KafkaEvent and otherwise all versions.")
+                    + " that loses nothing is used; by default, the version in the member _version, or else 1+ for a"
+                    + " @KafkaEvent and all versions for other messages. An open range excludes a draft.")
     private boolean prefixed;
 
     @Option(
@@ -53,7 +54,7 @@ public final class PrefixOptions {
     /** Returns the range that {@code --version} names; empty for a single version. */
     public Optional<Versions> range(MessageSchema schema, @Nullable String version) {
         if (version == null) {
-            return Optional.of(Events.defaultRange(schema, "--version").orElse(schema.versions()));
+            return Optional.of(WriteRanges.byDefault(schema, "--version"));
         }
         if (VersionNames.isLatest(version) || VersionNames.number(version).isPresent()) {
             return Optional.empty();
@@ -72,11 +73,19 @@ public final class PrefixOptions {
         Optional<Delimiter> end = Optional.ofNullable(delimiter).map(this::parse);
         SchemaJson converter = SchemaJson.of(schema);
         Optional<Versions> range = range(schema, version);
-        List<byte[]> values = JsonValues.encode(
-                json,
-                value -> range.isPresent()
-                        ? converter.fromJson(value, range.get())
-                        : converter.fromJson(value, VersionNames.version(schema, String.valueOf(version))));
+        List<byte[]> values = JsonValues.encode(json, (value, ownVersion) -> {
+            if (range.isEmpty()) {
+                return converter.fromJson(value, VersionNames.version(schema, String.valueOf(version)));
+            }
+            if (version != null || ownVersion.isEmpty()) {
+                return converter.fromJson(value, range.get());
+            }
+            if (!schema.versions().contains(ownVersion.getAsInt())) {
+                throw new IllegalArgumentException(
+                        "_version must be in " + schema.versions() + ", but was " + ownVersion.getAsInt());
+            }
+            return converter.fromJson(value, Versions.range(ownVersion.getAsInt(), ownVersion.getAsInt()));
+        });
         if (end.isPresent()) {
             output.writeRaw(end.get().join(values));
             return;

@@ -3,9 +3,10 @@ package dev.wirecord.console;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.WirecordJsonException;
-import dev.wirecord.logical.Events;
+import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -41,7 +42,7 @@ final class ConsoleConfig {
         if (topic == null) {
             throw new ConfigException("Missing required config topic");
         }
-        return topic.toString();
+        return topic.toString().strip();
     }
 
     boolean flag(String name, boolean defaultValue) {
@@ -61,9 +62,9 @@ final class ConsoleConfig {
             return new TextFormat();
         }
         try {
-            MessageSchema schema = SchemaFiles.read(Path.of(file.toString()));
+            MessageSchema schema = SchemaFiles.read(Path.of(file.toString().strip()));
             return new MessageFormat(schema, versions(part + ".version", schema));
-        } catch (WirecordJsonException e) {
+        } catch (WirecordJsonException | InvalidPathException e) {
             throw new ConfigException("Invalid config " + part + SCHEMA_FILE + ": " + e.getMessage());
         }
     }
@@ -72,7 +73,7 @@ final class ConsoleConfig {
         Object value = configs.get(name);
         if (value == null) {
             // Resolved on use, because the formatter and lines with _version need no default.
-            return () -> Events.defaultRange(schema, "the config " + name).orElse(schema.versions());
+            return () -> WriteRanges.byDefault(schema, "the config " + name);
         }
         try {
             Versions range = Versions.parse(value.toString().strip());

@@ -1,6 +1,7 @@
 package dev.wirecord.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.json.internal.ConsoleLines;
 import dev.wirecord.json.internal.JsonTexts;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +28,7 @@ final class LineParser {
     }
 
     ProducerRecord<byte[], byte[]> parse(String line) {
-        JsonNode json = JsonTexts.parse(line);
+        JsonNode json = JsonTexts.parseAnyNumbers(line);
         if (!isEnvelope) {
             return new ProducerRecord<>(topic, values.parse(json));
         }
@@ -35,7 +36,7 @@ final class LineParser {
         if (!json.has("value")) {
             throw new IllegalArgumentException("expected an envelope such as {\"key\":..., \"value\":...}");
         }
-        Format.requireMembers(json, ENVELOPE, "the envelope");
+        ConsoleLines.requireMembers(json, ENVELOPE, "the envelope");
         Long partition = number(json, "partition", Integer.MAX_VALUE);
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic,
@@ -58,7 +59,7 @@ final class LineParser {
             if (!header.path("key").isTextual() || !header.has("value")) {
                 throw new IllegalArgumentException(expected);
             }
-            Format.requireMembers(header, HEADER, "a header");
+            ConsoleLines.requireMembers(header, HEADER, "a header");
             record.headers().add(header.get("key").textValue(), headerValues.parse(header.get("value")));
         }
     }

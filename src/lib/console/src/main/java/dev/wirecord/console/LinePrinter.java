@@ -1,5 +1,6 @@
 package dev.wirecord.console;
 
+import dev.wirecord.json.internal.ConsoleLines;
 import java.util.StringJoiner;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -55,7 +56,7 @@ final class LinePrinter {
     private String headers(Iterable<Header> headers) {
         StringJoiner array = new StringJoiner(",", "[", "]");
         for (Header header : headers) {
-            array.add("{" + Format.member("key", Format.quote(header.key())) + ","
+            array.add("{" + Format.member("key", ConsoleLines.quote(header.key())) + ","
                     + Format.member("value", headerValues.print(header.value())) + "}");
         }
         return array.toString();

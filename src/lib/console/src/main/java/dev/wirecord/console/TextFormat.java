@@ -1,6 +1,7 @@
 package dev.wirecord.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.json.internal.ConsoleLines;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +24,14 @@ final class TextFormat extends Format {
 
     @Override
     String printContent(byte[] bytes) {
-        return decode(bytes).map(Format::quote).orElseGet(() -> "{" + base64Member(bytes) + "}");
+        return decode(bytes).map(ConsoleLines::quote).orElseGet(() -> "{" + base64Member(bytes) + "}");
     }
 
     @Override
     byte[] parseContent(JsonNode json) {
         if (!json.isTextual()) {
             throw new IllegalArgumentException(
-                    "without a schema file, expected a string, null or an object with " + BASE64);
+                    "without a schema file, expected a string, null or an object with " + ConsoleLines.BASE64);
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(json.textValue())) {
             throw new IllegalArgumentException("the string has an unpaired surrogate");

@@ -12,6 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaRetired;
+import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.AsJson;
@@ -45,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the formatter and the reader directly. JSON has single quotes for readability. */
 class LinesTest {
@@ -252,6 +257,44 @@ class LinesTest {
     @Test
     void requiresASchema() {
         assertThrows(ConfigException.class, () -> new WirecordReader().configure(Map.of("topic", "t")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-0.00", "0E-10", "1E+400", "1E+2", "0.10", "12345678901234567890.123456789", "2.0E-3"})
+    void keepsDecimalsExact(String number) {
+        Order order = new Order("a", new BigDecimal(number), Order.Status.NEW, Optional.empty());
+        String line = json("{'customer':'a','status':'NEW','total':" + number + "}");
+
+        assertArrayEquals(order.bytes(0), parse(line).value());
+        configs.put("parse.key", "true");
+        assertArrayEquals(order.bytes(0), parse("{\"value\":" + line + "}").value());
+    }
+
+    @Test
+    void trimsConfigValues() {
+        configs.put("value.version", "1+");
+        configs.put("parse.key", "false");
+        configs.replaceAll((name, value) -> " " + value + " \t");
+
+        assertEquals("t", parse(LINE).topic());
+        assertArrayEquals(ORDER.bytes(1), parse(LINE).value());
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Contact(byte id) {
+        @KafkaRetired
+        record Retired(@KafkaField(tag = 0) byte fax) {}
+    }
+
+    @Test
+    void aCopyKeepsARetiredFieldAndANewValueDoesNot() throws IOException {
+        configs.put("value.schema.file", export(Contact.class));
+        byte[] old = {0, 0, 7, 1, 0, 1, 9};
+
+        assertArrayEquals(old, parse(print(record(null, old))).value());
+        assertArrayEquals(
+                LinesTest_ContactCodec.INSTANCE.encodeWithVersion(new Contact((byte) 7), 0),
+                parse(json("{'id':7,'fax':9}")).value());
     }
 
     private String export(Class<?> type) throws IOException {

@@ -15,6 +15,7 @@ import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
+import java.util.function.Function;
 
 /**
  * Converts stored values to and from JSON by their schema alone, without the record or its codec. A stored value is an
@@ -48,7 +49,8 @@ public final class SchemaJson {
     }
 
     /**
-     * Converts a stored value to one line of JSON.
+     * Converts a stored value to one line of JSON. Readable JSON with unknown tagged fields also has the member
+     * {@code _version}, unless that would be the lowest version or the schema is from an earlier Wirecord release.
      *
      * @throws UnsupportedVersionException if the schema does not have the version in the prefix
      * @throws MalformedMessageException if the body is malformed or followed by trailing bytes
@@ -65,26 +67,27 @@ public final class SchemaJson {
      * @throws WirecordJsonException if the JSON is malformed or does not match the message
      */
     public byte[] fromJson(String json, int version) {
-        forms.schema().requireVersion(version);
-        return encode(json, Versions.range(version, version), MissingFields.OPTIONAL);
+        return encode(json, source -> new BodyEncoder(forms, MissingFields.OPTIONAL).encodeStored(source, version));
     }
 
     /**
      * Converts as {@link #fromJson(String, int)} does, in the lowest version of the range that loses nothing. The JSON may
      * also omit fields that some version of the message lacks, so that it stays valid when the message gains a field. An
-     * open range includes a draft version, because a schema does not mark it.
+     * open range excludes a draft version unless it starts there. Unknown tagged fields are never written below the
+     * version in the member {@code _version}.
      *
      * @throws UnsupportedVersionException if the schema lacks the range's first version, or the last one of a closed range
-     * @throws WirecordJsonException if the JSON is malformed or matches no version; it describes the highest one
+     * @throws WirecordJsonException if the JSON is malformed or matches no version of the range
      */
     public byte[] fromJson(String json, Versions range) {
-        return encode(json, requireNonNull(range, "range must not be null"), MissingFields.VERSIONED);
+        requireNonNull(range, "range must not be null");
+        return encode(json, source -> new BodyEncoder(forms, MissingFields.VERSIONED).encodeStored(source, range));
     }
 
-    private byte[] encode(String json, Versions range, MissingFields missing) {
+    private byte[] encode(String json, Function<JsonSource, byte[]> encoder) {
         JsonSource source = JsonSource.of(requireNonNull(json, "json must not be null"));
         try {
-            return new BodyEncoder(forms, missing).encodeStored(source, range);
+            return encoder.apply(source);
         } catch (JsonTextException e) {
             throw new WirecordJsonException(forms.schema().name(), e);
         } catch (JsonMismatchException e) {

@@ -1,5 +1,6 @@
 package dev.wirecord.json;
 
+import dev.wirecord.json.internal.OpenEnumText;
 import dev.wirecord.type.OpenEnum;
 import org.jspecify.annotations.Nullable;
 
@@ -9,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnknownEnumText {
 
-    private static final String PREFIX = "unknown(";
-
     private UnknownEnumText() {}
 
     /**
@@ -19,17 +18,16 @@ final class UnknownEnumText {
      * @throws IllegalStateException if a mapper has lost the value
      */
     static String format(OpenEnum<?> value) {
-        return PREFIX
-                + value.unknownName()
-                        .orElseGet(() -> String.valueOf(value.unknownCode().orElseThrow())) + ")";
+        return OpenEnumText.of(value.unknownName()
+                .orElseGet(() -> String.valueOf(value.unknownCode().orElseThrow())));
     }
 
     /** Parses the text of an unknown value, which may be a constant of a newer enum. Returns null for any other text. */
     static @Nullable OpenEnum<?> parse(Class<?> enumType, String text) {
-        if (!text.startsWith(PREFIX) || !text.endsWith(")")) {
+        String value = OpenEnumText.unknownValue(text);
+        if (value == null) {
             return null;
         }
-        String value = text.substring(PREFIX.length(), text.length() - 1);
         for (Object constant : enumType.getEnumConstants()) {
             if (((Enum<?>) constant).name().equals(value)) {
                 return wrap(constant);

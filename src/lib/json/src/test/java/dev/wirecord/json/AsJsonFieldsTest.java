@@ -83,7 +83,7 @@ class AsJsonFieldsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     headers      | {"headers": "[]", "arguments": [], "result": null}
-    headers      | {"headers": {}, "arguments": [], "result": null}
+    headers      | {"headers": [], "arguments": [], "result": null}
     arguments[0] | {"headers": "{}", "arguments": ["null"], "result": null}
     result       | {"headers": "{}", "arguments": [], "result": ""}
     result       | {"headers": "{}", "arguments": []}

@@ -61,7 +61,7 @@ final class ArrayForm extends Form {
     /** Sorts the elements if needed, and fills in the length prefix. */
     void end(Encoding json, int prefix, int count, @Nullable List<Integer> ends) {
         if (order != null && ends != null && count > 1) {
-            order.sort(json.out, prefix + (isCompact ? 1 : Integer.BYTES), ends);
+            order.sort(json, prefix + (isCompact ? 1 : Integer.BYTES), ends);
         }
         if (minElementSize == 0 && json.isStored && count > Output.MAX_EMPTY_ELEMENTS) {
             throw Mismatch.of(count + " empty elements", "at most " + Output.MAX_EMPTY_ELEMENTS);

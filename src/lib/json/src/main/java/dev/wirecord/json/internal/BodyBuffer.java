@@ -26,6 +26,10 @@ final class BodyBuffer {
         return size;
     }
 
+    void clear() {
+        size = 0;
+    }
+
     byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }

@@ -22,10 +22,12 @@ public final class BodyDecoder {
 
     private final MessageForms forms;
     private final JsonStyle style;
+    private final boolean carriesVersion;
 
     public BodyDecoder(MessageForms forms, JsonStyle style) {
         this.forms = forms;
         this.style = style;
+        this.carriesVersion = WriteRanges.carriesVersion(forms.schema());
     }
 
     /**
@@ -38,13 +40,41 @@ public final class BodyDecoder {
         return decode(body, 0, version, ReadLimits.DEFAULT).out.cut(0);
     }
 
-    /** Converts an int16 version and a body, and throws as {@link #decode(byte[], int)} does. */
+    /**
+     * Converts an int16 version and a body, and throws as {@link #decode(byte[], int)} does. The JSON has the version if
+     * its unknown tagged fields could otherwise be written in a lower one.
+     */
     public String decodeStored(byte[] value) {
         return decodeStored(value, () -> {});
     }
 
     /** Converts as {@link #decodeStored(byte[])} does, and runs a callback if unknown tagged fields were left out. */
     public String decodeStored(byte[] value, Runnable onDroppedTags) {
+        int version = version(value);
+        Decoding decoding = decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
+        String json = decoding.out.cut(0);
+        if (!decoding.hasUnknownTags) {
+            return json;
+        }
+        if (!decoding.isReadable) {
+            onDroppedTags.run();
+            return json;
+        }
+        return carriesVersion && version > forms.schema().versions().lowest() ? withVersion(json, version) : json;
+    }
+
+    /** Converts as {@link #decodeStored(byte[])} does, but always starts the JSON with the version. */
+    public String decodeWithVersion(byte[] value) {
+        int version = version(value);
+        return withVersion(
+                decode(value, Short.BYTES, version, NO_COUNT_LIMITS).out.cut(0), version);
+    }
+
+    private static String withVersion(String json, int version) {
+        return "{\"" + JsonNames.VERSION + "\":" + version + (json.equals("{}") ? "" : ",") + json.substring(1);
+    }
+
+    private int version(byte[] value) {
         MessageSchema schema = forms.schema();
         if (value.length < Short.BYTES) {
             throw new MalformedMessageException(
@@ -55,12 +85,7 @@ public final class BodyDecoder {
             throw new UnsupportedVersionException(schema.name() + ": unsupported version; the data has version "
                     + version + " and the schema has versions " + schema.versions());
         }
-        Decoding decoding = decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
-        String json = decoding.out.cut(0);
-        if (decoding.hasDroppedTags) {
-            onDroppedTags.run();
-        }
-        return json;
+        return version;
     }
 
     private Decoding decode(byte[] bytes, int offset, int version, ReadLimits limits) {

@@ -1,16 +1,14 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /**
- * Converts JSON to the bytes of a message. It accepts wire values and the readable forms of Java types. Immutable and
+ * Converts JSON to the bytes of a message. It accepts wire values, the readable forms of Java types, and Jackson's. Immutable and
  * thread-safe.
  *
  * <p>All methods throw {@link JsonTextException} for a syntax error, {@link JsonMismatchException} for JSON that does not
@@ -24,10 +22,21 @@ public final class BodyEncoder {
     /**
      * An encoded message.
      *
-     * @param dropped the {@code ignorable} fields that have a value in the JSON, but are not in the version
+     * @param hasDroppedValues whether the version lacks an {@code ignorable} field that has a value in the JSON
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or hashed
-    public record Body(byte[] bytes, Set<FieldSchema> dropped) {}
+    public record Body(byte[] bytes, boolean hasDroppedValues) {}
+
+    private enum Mode {
+        /** A body for a codec, or an invalid one for tests. */
+        BODY,
+        /** A stored value in a version that the user chose. */
+        VERSION,
+        /** A stored value in the version that it was read in. */
+        COPY,
+        /** A stored value in a version of a range. */
+        RANGE
+    }
 
     public BodyEncoder(MessageForms forms, MissingFields missing) {
         this.forms = forms;
@@ -36,66 +45,85 @@ public final class BodyEncoder {
 
     /** Encodes a body. Sets and maps keep their order, and what only a codec rejects, such as two sealed cases, passes. */
     public Body encode(JsonSource json, int version) {
-        try {
-            return attempt(json, version, /* isStored= */ false);
-        } catch (Mismatch e) {
-            throw e.toException(forms.schema(), version, json.tree());
-        }
+        return encode(json, exactly(version), Mode.BODY);
     }
 
-    /**
-     * Encodes a value as a serializer with this range does: validated, with sorted sets and maps, and with the int16 prefix
-     * of the lowest version that loses nothing.
-     */
+    /** Encodes a value as a serializer with this single version does: validated, sorted, and with the int16 prefix. */
+    public byte[] encodeStored(JsonSource json, int version) {
+        return encode(json, exactly(version), Mode.VERSION).bytes();
+    }
+
+    /** Encodes as {@link #encodeStored(JsonSource, int)} does, but keeps the retired fields that an older program wrote. */
+    public byte[] encodeCopy(JsonSource json, int version) {
+        return encode(json, exactly(version), Mode.COPY).bytes();
+    }
+
+    /** Encodes a value as a serializer with this range does: in the lowest version that loses nothing. */
     public byte[] encodeStored(JsonSource json, Versions range) {
-        Versions versions = usable(range);
-        List<Body> lossy = new ArrayList<>();
-        for (int version = versions.lowest(); version <= versions.highest(); version++) {
-            try {
-                Body body = attempt(json, version, /* isStored= */ true);
-                if (body.dropped().isEmpty()) {
-                    return body.bytes();
-                }
-                lossy.add(body);
-            } catch (Mismatch e) {
-                if (version == versions.highest() && lossy.isEmpty()) {
-                    throw e.toException(forms.schema(), version, json.tree());
-                }
+        return encode(json, range, Mode.RANGE).bytes();
+    }
+
+    private Versions exactly(int version) {
+        forms.schema().requireVersion(version);
+        return Versions.range(version, version);
+    }
+
+    private Body encode(JsonSource json, Versions range, Mode mode) {
+        return encode(json, range, mode, /* convertsJackson= */ missing != MissingFields.REFUSED);
+    }
+
+    private Body encode(JsonSource json, Versions range, Mode mode, boolean convertsJackson) {
+        Versions usable = WriteRanges.usable(forms.schema(), range);
+        int version = VersionScan.choose(forms, json, usable);
+        try {
+            return write(json, version, mode);
+        } catch (Mismatch e) {
+            JsonNode tree = json.tree();
+            JsonNode converted = convertsJackson ? JacksonForms.convert(forms, tree) : tree;
+            if (!converted.equals(tree)) {
+                return encode(JsonSource.of(converted), range, mode, /* convertsJackson= */ false);
             }
+            // Users know the latest layout best, so its error comes first.
+            Optional<Mismatch> latest = version < usable.highest() ? failure(json, usable.highest()) : Optional.empty();
+            int last = range.intersect(forms.schema().versions()).highest();
+            String hint = last > usable.highest() && failure(json, last).isEmpty()
+                    ? "; version " + last + " is a draft, which an open range excludes"
+                    : "";
+            throw latest.orElse(e)
+                    .toException(forms.schema(), latest.isPresent() ? usable.highest() : version, tree, hint);
         }
-        // A value that the highest version drops too must not raise the version, which would lock out old readers.
-        Set<FieldSchema> unavoidable = lossy.get(lossy.size() - 1).dropped();
-        return lossy.stream()
-                .filter(body -> unavoidable.containsAll(body.dropped()))
-                .findFirst()
-                .orElseThrow()
-                .bytes();
     }
 
-    private Versions usable(Versions range) {
-        Versions all = forms.schema().versions();
-        // Clipping the start would silently change the bytes of every value.
-        if (range.isNone() || !all.contains(range.lowest()) || !(range.isOpen() || all.contains(range))) {
-            throw new UnsupportedVersionException(forms.schema().name() + " does not support the version range " + range
-                    + ": it has versions " + all);
+    private Optional<Mismatch> failure(JsonSource json, int version) {
+        try {
+            write(json, version, Mode.RANGE);
+            return Optional.empty();
+        } catch (Mismatch e) {
+            return Optional.of(e);
         }
-        return range.intersect(all);
     }
 
-    private Body attempt(JsonSource json, int version, boolean isStored) {
+    private Body write(JsonSource json, int version, Mode mode) {
         StructForm body = forms.body(version);
         BodyBuffer out = new BodyBuffer(json.sizeHint);
-        if (isStored) {
+        if (mode != Mode.BODY) {
             out.putInteger(Short.BYTES, version);
         }
         try (JsonParser parser = json.parser()) {
-            Encoding encoding = new Encoding(parser, out, missing, isStored);
+            Encoding encoding = new Encoding(parser, out, missing, /* isStored= */ mode != Mode.BODY);
+            encoding.discardsRetired = mode == Mode.VERSION || mode == Mode.RANGE;
             parser.nextToken();
             body.encode(encoding);
             if (parser.nextToken() != null) {
                 throw encoding.mismatch("the end of the text");
             }
-            return new Body(out.toByteArray(), encoding.dropped);
+            if (mode == Mode.RANGE && encoding.hasUnknownTags && encoding.readVersion > version) {
+                throw Mismatch.invalid("the value has unknown tagged fields or sealed cases that were read in version "
+                                + encoding.readVersion + ", and may not exist in version " + version
+                                + "; extend the version range, or use a schema that has them")
+                        .in(JsonNames.VERSION);
+            }
+            return new Body(out.toByteArray(), encoding.hasDroppedValues);
         } catch (IOException e) {
             // Parsing the tree fails too, and gives the syntax error its position.
             throw Mismatch.invalid(String.valueOf(e.getMessage()));

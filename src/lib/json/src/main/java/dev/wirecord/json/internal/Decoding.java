@@ -15,8 +15,11 @@ final class Decoding {
     /** The array of the input, whose indexes are its offsets. */
     final byte[] array;
 
-    /** Whether an unknown tagged field was left out of the JSON. */
-    boolean hasDroppedTags;
+    /** Whether there was an unknown tagged field. Only readable JSON has it. */
+    boolean hasUnknownTags;
+
+    /** Whether values that a codec reads as equal get the same text. The result is only for comparisons. */
+    boolean isCanonical;
 
     Decoding(byte[] bytes, ReadLimits limits, JsonStyle style, char[] buffer) {
         this.array = bytes;

@@ -21,10 +21,12 @@ final class DefaultValue {
         return new DefaultValue(bytes, in -> skip(in, bytes));
     }
 
-    /** Returns the default of a float64. Kafka compares numbers, so -0.0 is the default 0.0, and NaN is never one. */
+    /** Returns the default of a float64. As in the codecs, -0.0 is the default 0.0, but 0.0 is not the default -0.0. */
     static DefaultValue of(double value) {
+        boolean isZero = Double.compare(value, 0.0) == 0;
         return new DefaultValue(
-                ByteBuffer.allocate(Double.BYTES).putDouble(value).array(), in -> in.readFloat64() == value);
+                ByteBuffer.allocate(Double.BYTES).putDouble(value).array(),
+                in -> isZero ? in.readFloat64() == 0 : Double.compare(in.readFloat64(), value) == 0);
     }
 
     /** Returns the default of a struct, which is the sequence of these parts. */
@@ -37,6 +39,10 @@ final class DefaultValue {
     /** Returns these bytes as the substitute for a null default that the version cannot write. */
     DefaultValue insteadOfNull() {
         return new DefaultValue(bytes, in -> false);
+    }
+
+    byte[] bytes() {
+        return bytes;
     }
 
     void put(BodyBuffer out) {

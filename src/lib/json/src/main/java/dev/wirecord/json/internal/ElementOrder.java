@@ -6,7 +6,9 @@ import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,22 +17,39 @@ final class ElementOrder {
 
     private record Element(Object key, int index, int from, int to) {}
 
+    /** The scalar at the start of each element, or null to sort by all bytes of the element. */
     private final @Nullable ScalarForm key;
+
+    /** The start of each element, which codecs must not read as equal twice; null if they merge such elements. */
+    private final @Nullable Form distinct;
+
+    /** The style that shows what codecs keep of an element. */
+    private final JsonStyle style;
+
     private final String duplicate;
 
-    /**
-     * Creates an order.
-     *
-     * @param key the scalar at the start of each element, or null to sort by all bytes of the element
-     * @param duplicate what the error calls an element or key
-     */
-    ElementOrder(@Nullable ScalarForm key, String duplicate) {
+    private ElementOrder(@Nullable ScalarForm key, @Nullable Form distinct, JsonStyle style, String duplicate) {
         this.key = key;
+        this.distinct = distinct;
+        this.style = style;
         this.duplicate = duplicate;
     }
 
+    /** Returns the order of a map. */
+    static ElementOrder ofKeys(ScalarForm key) {
+        return new ElementOrder(key, key, JsonStyle.WIRE, "key");
+    }
+
+    /** Returns the order of a set; {@code dropsTags} says that codecs skip the unknown tagged fields of its elements. */
+    static ElementOrder ofElements(Form element, boolean dropsTags) {
+        return element instanceof ScalarForm scalar
+                ? new ElementOrder(scalar, null, JsonStyle.WIRE, "element")
+                : new ElementOrder(null, element, dropsTags ? JsonStyle.WIRE : JsonStyle.READABLE, "element");
+    }
+
     /** Sorts the elements from {@code start} to the end of the buffer, and rejects duplicates. */
-    void sort(BodyBuffer out, int start, List<Integer> ends) {
+    void sort(Encoding json, int start, List<Integer> ends) {
+        BodyBuffer out = json.out;
         byte[] bytes = out.cut(start);
         Input in = Input.of(bytes, ReadProfile.STRICT, BodyDecoder.NO_COUNT_LIMITS);
         List<Element> elements = new ArrayList<>(ends.size());
@@ -49,6 +68,24 @@ final class ElementOrder {
                 throw Mismatch.invalid("duplicate " + duplicate).in("[" + element.index() + "]");
             }
             out.put(bytes, element.from(), element.to());
+        }
+        if (distinct != null && json.hasAmbiguousValues && !json.isDropping) {
+            requireDistinctValues(distinct, bytes, elements);
+        }
+    }
+
+    private void requireDistinctValues(Form form, byte[] bytes, List<Element> elements) {
+        Decoding decoding = new Decoding(bytes, BodyDecoder.NO_COUNT_LIMITS, style, new char[0]);
+        decoding.isCanonical = true;
+        Set<String> values = new HashSet<>();
+        for (Element element : elements) {
+            decoding.in.moveTo(element.from());
+            form.decode(decoding);
+            if (!values.add(decoding.out.cut(0))) {
+                throw Mismatch.invalid("duplicate " + duplicate + ": the codec reads it as equal to another one, for"
+                                + " example because they differ only in enum values or tags that the schema lacks")
+                        .in("[" + element.index() + "]");
+            }
         }
     }
 

@@ -2,11 +2,7 @@ package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.wirecord.schema.FieldSchema;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Set;
 
 /** The state of one conversion from JSON to bytes. */
 final class Encoding {
@@ -18,8 +14,23 @@ final class Encoding {
     /** Whether no codec will see the bytes, so that values must be validated and sorted as a codec does. */
     final boolean isStored;
 
-    /** The fields that the version lacks, and whose values were lost. Compared by identity. */
-    Set<FieldSchema> dropped = Set.of();
+    /** Whether retired fields get no value, as in a codec. */
+    boolean discardsRetired;
+
+    /** Whether the value of an {@code ignorable} field was lost, because the version lacks the field. */
+    boolean hasDroppedValues;
+
+    /** Counts the values that left no bytes, but keep the structs around them from being the default. */
+    int hiddenValues;
+
+    /** The member {@link JsonNames#VERSION}, or 0. */
+    int readVersion;
+
+    /** Whether a tagged field that the schema lacks was written. */
+    boolean hasUnknownTags;
+
+    /** Whether a value was written that a codec may read as equal to one with other bytes. */
+    boolean hasAmbiguousValues;
 
     /** Whether the current value belongs to a field that the version lacks. */
     boolean isDropping;
@@ -38,12 +49,5 @@ final class Encoding {
     /** Creates the error for the value at the current token. */
     Mismatch mismatch(String expected) throws IOException {
         return Mismatch.of(JsonWords.of(parser), expected);
-    }
-
-    void drop(FieldSchema field) {
-        if (dropped.isEmpty()) {
-            dropped = Collections.newSetFromMap(new IdentityHashMap<>());
-        }
-        dropped.add(field);
     }
 }

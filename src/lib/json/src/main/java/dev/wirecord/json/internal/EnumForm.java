@@ -1,6 +1,12 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonToken;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.logical.ValidValues;
+import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.io.IOException;
 import java.util.HashMap;
@@ -13,13 +19,24 @@ final class EnumForm extends IntegerForm {
 
     private final Enumeration enumeration;
     private final boolean isClosed;
+    private final boolean isOpen;
+
+    /** Whether codecs read all unknown codes as one constant. */
+    private final boolean hasFallback;
+
+    /** The code of that constant, or null if it has none. */
+    private final @Nullable Long fallbackCode;
+
     private final Map<String, Integer> codes = new HashMap<>();
 
-    /** Creates a form; {@code isClosed} says that codecs reject a code without a name. */
-    EnumForm(ScalarType type, Enumeration enumeration, boolean isClosed) {
+    EnumForm(ScalarType type, Enumeration enumeration, FieldSchema field) {
         super(type);
         this.enumeration = enumeration;
-        this.isClosed = isClosed;
+        boolean isError = LogicalType.is(field, Kind.ERROR_CODE);
+        this.isClosed = ValidValues.isClosedEnum(field);
+        this.isOpen = LogicalType.of(field).unknown() == Unknown.PRESERVED;
+        this.hasFallback = isError || ValidValues.hasFallback(field);
+        this.fallbackCode = isError ? Long.valueOf(KafkaError.UNKNOWN_SERVER_ERROR.code()) : null;
         enumeration.names().forEach((code, name) -> codes.putIfAbsent(name, enumeration.isBits() ? 1 << code : code));
     }
 
@@ -41,6 +58,10 @@ final class EnumForm extends IntegerForm {
 
     @Override
     boolean encodeText(String text, Encoding json) {
+        String unknown = isOpen ? OpenEnumText.unknownValue(text) : null;
+        if (unknown != null && isDecimal(unknown)) {
+            return encodeKey(unknown, json);
+        }
         Integer code = code(text);
         return code != null && encodeNumber(code, json);
     }
@@ -62,16 +83,22 @@ final class EnumForm extends IntegerForm {
     }
 
     @Override
-    void check(long value) {
-        if (isClosed && !enumeration.names().containsKey((int) value)) {
-            throw Mismatch.of("the unknown code " + value, names());
+    void check(long value, Encoding json) {
+        if ((isClosed || hasFallback) && !enumeration.names().containsKey((int) value)) {
+            if (isClosed) {
+                throw Mismatch.of("the unknown code " + value, names());
+            }
+            json.hasAmbiguousValues = true;
         }
     }
 
     @Override
     void decode(Decoding bytes) {
         long value = read(bytes.in);
-        if (!bytes.enumNames) {
+        if (bytes.isCanonical) {
+            boolean isReplaced = hasFallback && !enumeration.names().containsKey((int) value);
+            bytes.appendQuoted(isReplaced ? String.valueOf(fallbackCode) : Long.toString(value));
+        } else if (!bytes.enumNames) {
             bytes.out.append(value);
         } else if (enumeration.isBits()) {
             appendBits(value, bytes);

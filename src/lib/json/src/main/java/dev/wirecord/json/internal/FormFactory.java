@@ -2,7 +2,7 @@ package dev.wirecord.json.internal;
 
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.logical.ValidValues;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -13,11 +13,9 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /** Creates the forms of one version of a message from its schema. */
@@ -41,20 +39,25 @@ final class FormFactory {
         this.factories = factories;
     }
 
-    static StructForm body(MessageSchema message, int version) {
-        return new FormFactory(message, version, new HashMap<>()).struct(message.body(), LogicalType.PLAIN);
+    /** Returns the factory of a version, and adds it to the message's {@code factories} if it is new. */
+    static FormFactory of(MessageSchema message, int version, Map<Integer, FormFactory> factories) {
+        return factories.computeIfAbsent(version, key -> new FormFactory(message, key, factories));
     }
 
-    private StructForm struct(StructSchema struct, LogicalType type) {
+    StructForm body() {
+        return struct(message.body(), LogicalType.PLAIN, /* isBody= */ true);
+    }
+
+    private StructForm struct(StructSchema struct, LogicalType type, boolean isBody) {
         List<Member> fields = members(struct);
-        return new StructForm(struct, fields, new TagSection(fields, isFlexible(struct), type));
+        return new StructForm(struct, fields, new TagSection(fields, isFlexible(struct), type), isBody);
     }
 
     private boolean isFlexible(StructSchema struct) {
         return struct.flexible(message.flexible()).contains(version);
     }
 
-    private List<Member> members(StructSchema struct) {
+    List<Member> members(StructSchema struct) {
         List<Member> list = members.get(struct);
         if (list == null) {
             list = new ArrayList<>();
@@ -87,9 +90,7 @@ final class FormFactory {
     /** Returns the factory of the last version with the field. Its value is parsed only to see if it is the default. */
     private FormFactory factoryThatHas(FieldSchema field) {
         Versions versions = field.versions().intersect(message.versions());
-        return versions.isNone()
-                ? this
-                : factories.computeIfAbsent(versions.highest(), other -> new FormFactory(message, other, factories));
+        return versions.isNone() ? this : of(message, versions.highest(), factories);
     }
 
     private static byte[] nullBytes(FieldType type, boolean isCompact, boolean isPositional) {
@@ -105,7 +106,8 @@ final class FormFactory {
         if (field.type() instanceof StructSchema struct) {
             List<DefaultValue> parts = new ArrayList<>();
             members(struct).stream().filter(Member::isPositional).forEach(member -> parts.add(member.defaultValue));
-            parts.add(DefaultValue.of(new byte[isFlexible(struct) ? 1 : 0]));
+            parts.add(DefaultValue.of(
+                    new TagSection(members(struct), isFlexible(struct), LogicalType.PLAIN).defaultBytes()));
             return DefaultValue.of(parts);
         }
         if (field.type() == ScalarType.FLOAT64) {
@@ -137,13 +139,14 @@ final class FormFactory {
         if (type.kind() == Kind.MAP && form instanceof StructForm entry) {
             List<Member> parts = members((StructSchema) element);
             if (parts.stream().allMatch(Member::isPositional) && parts.get(0).form instanceof ScalarForm key) {
-                ElementOrder order = new ElementOrder(key, "key");
+                ElementOrder order = ElementOrder.ofKeys(key);
                 ArrayForm entries = new ArrayForm(entry, element.kafkaName(), isCompact, minSize, order);
-                return new MapForm(entries, entry, key, parts.get(1).form);
+                return new MapForm(entries, entry, key, SourceFacts.of(field).keyWrappers(), parts.get(1).form);
             }
         }
-        ElementOrder order =
-                type.isSet() ? new ElementOrder(form instanceof ScalarForm key ? key : null, "element") : null;
+        ElementOrder order = type.isSet()
+                ? ElementOrder.ofElements(form, SourceFacts.of(field).dropsTags())
+                : null;
         return new ArrayForm(form, element.kafkaName(), isCompact, minSize, order);
     }
 
@@ -152,7 +155,7 @@ final class FormFactory {
             return scalar(field, (ScalarType) type, isCompact);
         }
         LogicalType logical = LogicalType.of(field);
-        StructForm struct = struct(schema, logical);
+        StructForm struct = struct(schema, logical, /* isBody= */ false);
         List<ScalarForm> parts = new ArrayList<>();
         for (Member member : members(schema)) {
             if (!member.isPositional() || !(member.form instanceof ScalarForm part)) {
@@ -177,20 +180,25 @@ final class FormFactory {
             case BOOL -> new BooleanForm();
             case FLOAT64 -> new FloatForm(logical.kind() == Kind.FLOAT32);
             case UUID -> new UuidForm();
-            case STRING ->
-                logical.kind() == Kind.URI
-                        ? new UriForm(isCompact)
-                        : new StringForm(type, isCompact, ValidValues.isClosedEnum(field) ? logical.names() : Set.of());
+            case STRING -> string(field, logical.kind(), isCompact);
             case BYTES, RECORDS -> bytes(type, logical.kind(), isCompact);
             case INT8, INT16, UINT16, INT32, UINT32, INT64 -> integer(field, type, logical.kind());
         };
+    }
+
+    private static ScalarForm string(FieldSchema field, Kind kind, boolean isCompact) {
+        if (kind == Kind.URI) {
+            return new UriForm(isCompact);
+        }
+        StringForm text = new StringForm(ScalarType.STRING, isCompact);
+        return kind == Kind.ENUM ? new EnumNameForm(text, field) : text;
     }
 
     private static ScalarForm bytes(ScalarType type, Kind kind, boolean isCompact) {
         if (!kind.isText()) {
             return new BytesForm(type, isCompact);
         }
-        StringForm text = new StringForm(type, isCompact, Set.of());
+        StringForm text = new StringForm(type, isCompact);
         return kind.isJson() ? new JsonValueForm(text, kind) : text;
     }
 
@@ -199,7 +207,7 @@ final class FormFactory {
             return new TimeForm(type, (TimeFormat.OfInteger) TimeFormat.of(kind), kind.unit());
         }
         return Enumerations.of(message.name(), field)
-                .<IntegerForm>map(enumeration -> new EnumForm(type, enumeration, ValidValues.isClosedEnum(field)))
+                .<IntegerForm>map(enumeration -> new EnumForm(type, enumeration, field))
                 .orElseGet(() -> new IntegerForm(type));
     }
 }

@@ -41,14 +41,14 @@ class IntegerForm extends ScalarForm {
             return false;
         }
         if (json.isStored) {
-            check(value);
+            check(value, json);
         }
         json.out.putInteger(width, value);
         return true;
     }
 
     /** Throws a {@link Mismatch} for a number that a codec would reject. */
-    void check(long value) {}
+    void check(long value, Encoding json) {}
 
     @Override
     boolean encodeText(String text, Encoding json) {
@@ -67,7 +67,7 @@ class IntegerForm extends ScalarForm {
         }
     }
 
-    private static boolean isDecimal(String text) {
+    static boolean isDecimal(String text) {
         for (int i = text.startsWith("-") ? 1 : 0; i < text.length(); i++) {
             if (text.charAt(i) < '0' || text.charAt(i) > '9') {
                 return false;

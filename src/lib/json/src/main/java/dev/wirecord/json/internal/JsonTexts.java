@@ -45,8 +45,17 @@ public final class JsonTexts {
      * @throws JsonTextException when the text is no JSON; it has the line and column
      */
     public static JsonNode parse(String text) {
+        return parse(text, /* allowsHuge= */ false);
+    }
+
+    /** Parses as {@link #parse(String)} does, but accepts a number beyond the range of a double, which may be a decimal. */
+    public static JsonNode parseAnyNumbers(String text) {
+        return parse(text, /* allowsHuge= */ true);
+    }
+
+    private static JsonNode parse(String text, boolean allowsHuge) {
         try (JsonParser parser = tokens(text)) {
-            return parse(parser, JsonTexts::value);
+            return parse(parser, tokens -> value(tokens, allowsHuge));
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read an in-memory string", e);
         }
@@ -86,26 +95,26 @@ public final class JsonTexts {
     }
 
     // Jackson's tree reader loses either the scale of 19.90 or the sign of -0.0, depending on its settings.
-    private static JsonNode value(JsonParser parser) throws IOException {
+    private static JsonNode value(JsonParser parser, boolean allowsHuge) throws IOException {
         if (parser.hasToken(JsonToken.START_OBJECT)) {
             ObjectNode object = NODES.objectNode();
             for (String name; (name = parser.nextFieldName()) != null; ) {
                 parser.nextToken();
-                object.set(name, value(parser));
+                object.set(name, value(parser, allowsHuge));
             }
             return object;
         }
         if (parser.hasToken(JsonToken.START_ARRAY)) {
             ArrayNode array = NODES.arrayNode();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                array.add(value(parser));
+                array.add(value(parser, allowsHuge));
             }
             return array;
         }
         return switch (parser.currentToken()) {
             case VALUE_STRING -> NODES.textNode(parser.getText());
             case VALUE_NUMBER_INT -> integer(parser);
-            case VALUE_NUMBER_FLOAT -> fraction(parser);
+            case VALUE_NUMBER_FLOAT -> fraction(parser, allowsHuge);
             case VALUE_NULL -> NODES.nullNode();
             default -> NODES.booleanNode(parser.getBooleanValue());
         };
@@ -120,23 +129,46 @@ public final class JsonTexts {
     }
 
     /** Returns a double if that keeps all digits, and otherwise a decimal. */
-    private static JsonNode fraction(JsonParser parser) throws IOException {
+    private static JsonNode fraction(JsonParser parser, boolean allowsHuge) throws IOException {
         String text = parser.getText();
         double value = parser.getDoubleValue();
-        if (Double.isInfinite(value)) {
+        if (Double.isInfinite(value) && !allowsHuge) {
             throw new JsonTextException(
                     "a number is too large: write \"Infinity\" or \"-Infinity\", in quotes",
                     parser.currentTokenLocation());
         }
         try {
             BigDecimal exact = new BigDecimal(text);
-            boolean isNegativeZero = exact.signum() == 0 && text.startsWith("-");
-            return isNegativeZero || exact.equals(BigDecimal.valueOf(value))
+            if (exact.signum() == 0 && text.startsWith("-")) {
+                return new NegativeZero(exact);
+            }
+            return Double.isFinite(value) && exact.equals(BigDecimal.valueOf(value))
                     ? DoubleNode.valueOf(value)
                     : DecimalNode.valueOf(exact);
         } catch (NumberFormatException e) {
-            // The exponent is below the range of an int.
+            // The exponent is outside the range of an int.
+            if (Double.isInfinite(value)) {
+                throw new JsonTextException("a number is too large", parser.currentTokenLocation());
+            }
             return DoubleNode.valueOf(value);
+        }
+    }
+
+    /** A number such as -0.00: a double needs its sign, and a decimal its scale. */
+    private static final class NegativeZero extends DoubleNode {
+
+        private static final long serialVersionUID = 1L;
+
+        private final BigDecimal decimal;
+
+        NegativeZero(BigDecimal decimal) {
+            super(-0.0);
+            this.decimal = decimal;
+        }
+
+        @Override
+        public BigDecimal decimalValue() {
+            return decimal;
         }
     }
 

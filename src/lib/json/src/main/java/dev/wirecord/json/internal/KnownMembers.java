@@ -1,6 +1,7 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
@@ -22,6 +23,10 @@ final class KnownMembers {
         this.struct = struct;
         for (FieldSchema field : struct.fields()) {
             names.add(JsonNames.of(field));
+            String component = SourceFacts.of(field).component();
+            if (!component.isEmpty()) {
+                names.add(component);
+            }
             if (field.type() == ScalarType.RECORDS) {
                 names.add(JsonNames.sizeOf(field));
             }
@@ -32,7 +37,9 @@ final class KnownMembers {
     Optional<String> firstUnknown(JsonNode json) {
         return json.properties().stream()
                 .map(Map.Entry::getKey)
-                .filter(name -> !names.contains(name))
+                .filter(name -> !names.contains(name)
+                        && !name.equals(JsonNames.VERSION)
+                        && !name.equals(JsonNames.UNKNOWN_TAGS))
                 .findFirst();
     }
 

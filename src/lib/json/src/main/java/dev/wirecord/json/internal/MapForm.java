@@ -6,6 +6,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A map: a JSON object, or the array of entries that it is on the wire. */
 final class MapForm extends Form {
@@ -15,7 +19,16 @@ final class MapForm extends Form {
     private final ScalarForm key;
     private final Form value;
 
-    MapForm(ArrayForm entries, StructForm entry, ScalarForm key, Form value) {
+    /** Matches the {@code toString()} of the key's wrappers, which Jackson writes as the key; null without wrappers. */
+    private final @Nullable Pattern wrappedKey;
+
+    MapForm(ArrayForm entries, StructForm entry, ScalarForm key, List<String> keyWrappers, Form value) {
+        String start = keyWrappers.stream()
+                .map(component -> "\\p{javaJavaIdentifierPart}++\\[" + Pattern.quote(component) + "=")
+                .collect(Collectors.joining());
+        this.wrappedKey = keyWrappers.isEmpty()
+                ? null
+                : Pattern.compile(start + "(.*)" + "]".repeat(keyWrappers.size()), Pattern.DOTALL);
         this.entries = entries;
         this.entry = entry;
         this.key = key;
@@ -32,7 +45,7 @@ final class MapForm extends Form {
         int count = 0;
         for (String name; (name = json.parser.nextFieldName()) != null; count++) {
             try {
-                if (!key.encodeKey(name, json)) {
+                if (!key.encodeKey(unwrap(name), json)) {
                     throw Mismatch.of("the key " + JsonWords.quote(name), key.expected());
                 }
                 json.parser.nextToken();
@@ -49,6 +62,11 @@ final class MapForm extends Form {
         return true;
     }
 
+    private String unwrap(String name) {
+        Matcher wrapped = wrappedKey != null && name.endsWith("]") ? wrappedKey.matcher(name) : null;
+        return wrapped != null && wrapped.matches() ? wrapped.group(1) : name;
+    }
+
     @Override
     void decode(Decoding bytes) {
         int offset = bytes.in.offset();
@@ -60,7 +78,7 @@ final class MapForm extends Form {
         }
     }
 
-    /** Returns false if an object cannot hold the entries, because of duplicate keys or tagged fields. */
+    /** Returns false if an object cannot hold the entries, because of duplicate or misleading keys, or tagged fields. */
     private boolean decodeObject(Decoding bytes) {
         JsonBuffer out = bytes.out;
         int start = out.length;
@@ -74,6 +92,9 @@ final class MapForm extends Form {
             }
             keys[i] = name + 1;
             keys[i + 1] = out.length - 1;
+            if (looksWrapped(out, keys[i], keys[i + 1])) {
+                return false;
+            }
             out.append(':');
             value.decode(bytes);
             if (!entry.readEmptyTags(bytes.in)) {
@@ -82,6 +103,12 @@ final class MapForm extends Form {
         }
         bytes.closeObject(start);
         return isAscending(out.chars, keys) || isDistinct(out, keys);
+    }
+
+    private boolean looksWrapped(JsonBuffer text, int from, int to) {
+        return wrappedKey != null
+                && text.chars[to - 1] == ']'
+                && wrappedKey.matcher(text.substring(from, to)).matches();
     }
 
     // Codecs sort the keys, so most strings need no hashing.

@@ -1,11 +1,14 @@
 package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.io.SerializedString;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
 import java.io.IOException;
 
 /** A field of a struct in one version, and its member in a JSON object. */
@@ -25,6 +28,10 @@ final class Member {
 
     private final boolean isPositional;
     private final boolean isTagged;
+    private final boolean isRetired;
+
+    /** Whether this is a tagged field whose default is or contains NaN. Kafka and the codecs never omit it. */
+    final boolean isAlwaysWritten;
 
     /** The strictest rule under which the JSON may omit the field, unless it is tagged. */
     private final MissingFields omission;
@@ -43,17 +50,29 @@ final class Member {
         this.label = text.append(':').cut(0).toCharArray();
         this.isPositional = field.isPositional(version);
         this.isTagged = field.isTagged(version);
-        this.omission = omission(message, version, field);
-        this.hasValidDefault = !ValidValues.isRequired(field, version);
+        this.isRetired = SourceFacts.of(field).isRetired();
+        this.isAlwaysWritten = isTagged && hasNanDefault(field);
+        this.omission = isRetired ? MissingFields.OPTIONAL : omission(message, version, field);
+        this.hasValidDefault = isRetired || !ValidValues.isRequired(field, version);
+    }
+
+    private static boolean hasNanDefault(FieldSchema field) {
+        if (field.isNullByDefault() || SourceFacts.of(field).isRetired()) {
+            return false;
+        }
+        return field.type() instanceof StructSchema struct
+                ? struct.fields().stream().anyMatch(Member::hasNanDefault)
+                : field.type() == ScalarType.FLOAT64 && Double.isNaN((double) field.scalarDefault());
     }
 
     private static MissingFields omission(MessageSchema message, int version, FieldSchema field) {
         if ((field.isNullByDefault() && field.isNullable(version))
-                || !LogicalType.of(field).absent().isEmpty()
-                || SourceFacts.of(field).isRetired()) {
+                || !LogicalType.of(field).absent().isEmpty()) {
             return MissingFields.OPTIONAL;
         }
-        return field.versions().contains(message.versions()) ? MissingFields.DEFAULT : MissingFields.VERSIONED;
+        // JSON from a version in which the field is tagged omits its default too.
+        boolean isInAllJson = field.versions().contains(message.versions()) && !field.hasTag();
+        return isInAllJson ? MissingFields.DEFAULT : MissingFields.VERSIONED;
     }
 
     boolean isPositional() {
@@ -64,12 +83,35 @@ final class Member {
         return isTagged;
     }
 
+    /** Returns whether a codec would drop any value of the field, so that the encoder must do so in its place. */
+    boolean isDiscarded(Encoding json) {
+        return isRetired && json.discardsRetired;
+    }
+
+    /** Returns whether the bytes of a tagged field are one value of this field. */
+    boolean isTagValue(byte[] data) {
+        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE, new char[0]);
+        try {
+            form.decode(bytes);
+        } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            return false;
+        }
+        return isTagged && bytes.in.remaining() == 0;
+    }
+
     /** Encodes the value after the member's name, and returns whether it belongs in the body. */
     boolean encode(Encoding json) throws IOException {
         json.parser.nextToken();
+        if (isDiscarded(json)) {
+            json.parser.skipChildren();
+            if (isPositional) {
+                defaultValue.put(json.out);
+            }
+            return isPositional;
+        }
         try {
             if (!isPositional) {
-                return isTagged ? !encodeIsDefault(json) : drop(json);
+                return isTagged ? !encodeIsDefault(json) || isAlwaysWritten : drop(json);
             }
             form.encode(json);
             return true;
@@ -78,10 +120,12 @@ final class Member {
         }
     }
 
-    private boolean encodeIsDefault(Encoding json) throws IOException {
+    /** Encodes the value at the current token, and returns whether it is the default. */
+    boolean encodeIsDefault(Encoding json) throws IOException {
         int start = json.out.size();
+        int hiddenValues = json.hiddenValues;
         form.encode(json);
-        return defaultValue.isNext(json.out.from(start));
+        return json.hiddenValues == hiddenValues && defaultValue.isNext(json.out.from(start));
     }
 
     private boolean drop(Encoding json) throws IOException {
@@ -90,12 +134,14 @@ final class Member {
         json.isDropping = true;
         boolean isDefault = encodeIsDefault(json);
         json.isDropping = wasDropping;
-        if (!isDefault && !field.ignorable()) {
+        // Inside a field that is dropped as a whole, that field decides whether this is an error.
+        if (!isDefault && !field.ignorable() && !wasDropping) {
             String reason = "the field is in versions " + field.versions() + " and must not be dropped";
             throw Mismatch.of(found, "nothing or the default: " + reason);
         }
-        if (!isDefault) {
-            json.drop(field);
+        json.hasDroppedValues |= !isDefault;
+        if (!isDefault && (json.isStored || !field.ignorable())) {
+            json.hiddenValues++;
         }
         return false;
     }

@@ -53,8 +53,8 @@ final class Mismatch extends RuntimeException {
     }
 
     /** Converts this to the error of a whole document. */
-    JsonMismatchException toException(MessageSchema message, int version, JsonNode document) {
+    JsonMismatchException toException(MessageSchema message, int version, JsonNode document, String hint) {
         String text = known == null ? problem : ": " + known.insteadOf(path, document);
-        return new JsonMismatchException(message, version, path, text, found, expected);
+        return new JsonMismatchException(message, version, path, text + hint, found, expected);
     }
 }

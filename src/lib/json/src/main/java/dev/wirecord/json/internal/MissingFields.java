@@ -6,7 +6,7 @@ public enum MissingFields {
     REFUSED,
     /** Optionals. */
     OPTIONAL,
-    /** Optionals, and fields that some version of the message lacks. */
+    /** Optionals, and fields that some version of the message lacks or has as a tag. */
     VERSIONED,
     /** All. */
     DEFAULT

@@ -9,29 +9,25 @@ import dev.wirecord.type.LongText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Set;
 
-/** A string, the name of an enum constant, or long text, which is bytes on the wire. */
+/** A string, or long text, which is bytes on the wire. */
 final class StringForm extends ScalarForm {
 
     private final boolean isCompact;
     private final boolean isLongText;
     private final int lengthWidth;
-    private final Set<String> constants;
 
-    /** Creates a form; unless {@code constants} is empty, codecs reject all other values. */
-    StringForm(ScalarType type, boolean isCompact, Set<String> constants) {
+    StringForm(ScalarType type, boolean isCompact) {
         super(type);
         this.isCompact = isCompact;
         this.isLongText = type == ScalarType.BYTES;
         this.lengthWidth = isLongText ? Integer.BYTES : Short.BYTES;
-        this.constants = constants;
     }
 
     @Override
     boolean tryEncode(Encoding json) throws IOException {
-        if (!json.is(JsonToken.VALUE_STRING) || (json.isStored && !constants.isEmpty())) {
-            return super.tryEncode(json);
+        if (!json.is(JsonToken.VALUE_STRING)) {
+            return false;
         }
         JsonParser parser = json.parser;
         char[] text = parser.getTextCharacters();
@@ -42,9 +38,6 @@ final class StringForm extends ScalarForm {
 
     @Override
     boolean encodeText(String text, Encoding json) {
-        if (json.isStored && !constants.isEmpty() && !constants.contains(text)) {
-            return false;
-        }
         encodeChars(text.toCharArray(), 0, text.length(), json);
         return true;
     }
@@ -96,9 +89,6 @@ final class StringForm extends ScalarForm {
 
     @Override
     String expected() {
-        if (!constants.isEmpty()) {
-            return "the name of a constant: " + String.join(", ", constants);
-        }
         return isLongText ? "a string" : JsonWords.of(type);
     }
 }

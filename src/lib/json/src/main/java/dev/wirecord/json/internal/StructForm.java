@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.wirecord.io.Input;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,14 +24,16 @@ final class StructForm extends Form {
     private final Map<String, Member> byName = new HashMap<>();
     private final Map<String, Member> bySizeName = new HashMap<>();
     private final TagSection tags;
+    private final boolean isBody;
 
-    StructForm(StructSchema struct, List<Member> members, TagSection tags) {
+    StructForm(StructSchema struct, List<Member> members, TagSection tags, boolean isBody) {
+        this.isBody = isBody;
         this.struct = struct;
         this.members = members.toArray(Member[]::new);
         this.positional = members.stream().filter(Member::isPositional).toArray(Member[]::new);
         this.tags = tags;
+        JsonNames.indexes(struct).forEach((name, index) -> byName.put(name, members.get(index)));
         for (Member member : members) {
-            byName.put(member.name, member);
             if (member.field.type() == ScalarType.RECORDS) {
                 bySizeName.put(JsonNames.sizeOf(member.field), member);
             }
@@ -76,8 +79,14 @@ final class StructForm extends Form {
             if (member != null && (ends[member.index] == 0 || ends[member.index] == SIZE_ONLY)) {
                 starts[member.index] = json.out.size() - start;
                 ends[member.index] = member.encode(json) ? json.out.size() - start : DONE;
-            } else if (name.equals(TagSection.UNKNOWN) && unknownTags == null) {
+            } else if (member != null) {
+                // For the same name twice, the caller reports the syntax error instead.
+                throw Mismatch.invalid("the object also has this field under its other name")
+                        .in(name);
+            } else if (name.equals(JsonNames.UNKNOWN_TAGS) && unknownTags == null) {
                 unknownTags = tags.readUnknown(json);
+            } else if (isBody && name.equals(JsonNames.VERSION)) {
+                readVersion(json);
             } else {
                 skipSize(json, name, ends);
             }
@@ -92,6 +101,15 @@ final class StructForm extends Form {
             }
         }
         tags.encode(json, values, starts, ends, unknownTags == null ? Collections.emptySortedMap() : unknownTags);
+    }
+
+    private static void readVersion(Encoding json) throws IOException {
+        json.parser.nextToken();
+        long version = IntegerForm.isLong(json.parser) ? json.parser.getLongValue() : -1;
+        if (version < 0 || version > Versions.MAX) {
+            throw json.mismatch("a version number").in(JsonNames.VERSION);
+        }
+        json.readVersion = (int) version;
     }
 
     /** Skips the size that brokers log in place of record batches, and rejects any other member. */

@@ -2,7 +2,6 @@ package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.Input;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
@@ -24,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The tagged fields of a struct in one version. They are members of the struct's JSON object. */
 final class TagSection {
 
-    /** The member for unknown tagged fields: an object of base64 by tag. Kafka's classes use the same name. */
-    static final String UNKNOWN = "_unknownTaggedFields";
-
+    private static final String UNKNOWN = JsonNames.UNKNOWN_TAGS;
     private static final Pattern TAG = Pattern.compile("0|[1-9][0-9]{0,9}");
 
     private final boolean exists;
@@ -37,6 +34,7 @@ final class TagSection {
 
     private final Member[] tagged;
     private final boolean isDeclaredLast;
+    private final boolean mayBeEmpty;
 
     /**
      * Creates the section of a struct.
@@ -51,6 +49,7 @@ final class TagSection {
                 .filter(member -> member.field.hasTag())
                 .forEach(member -> known.put(member.field.tag(), member));
         this.tagged = known.values().stream().filter(Member::isTagged).toArray(Member[]::new);
+        this.mayBeEmpty = type.kind() != Kind.UNION && Stream.of(tagged).noneMatch(member -> member.isAlwaysWritten);
         List<Member> wireOrder = Stream.concat(members.stream().filter(Member::isPositional), Stream.of(tagged))
                 .toList();
         this.isDeclaredLast =
@@ -63,7 +62,7 @@ final class TagSection {
     }
 
     boolean mayBeEmpty() {
-        return type.kind() != Kind.UNION;
+        return mayBeEmpty;
     }
 
     void putEmpty(BodyBuffer out) {
@@ -90,25 +89,20 @@ final class TagSection {
             if (data == null || unknown.put((int) tag, data) != null) {
                 throw json.mismatch(JsonWords.of(ScalarType.BYTES)).in(name).in(UNKNOWN);
             }
+            // JSON that was written with an earlier schema has the newer fields as unknown tags.
             Member member = known.get((int) tag);
-            if (member != null && !isValue(member, data)) {
+            if (member == null) {
+                json.hasUnknownTags |= !json.isDropping;
+                json.hasAmbiguousValues = true;
+            } else if (member.isDiscarded(json)) {
+                unknown.remove((int) tag);
+            } else if (!member.isTagValue(data)) {
                 String expected =
                         "the bytes of " + member.name + ", which has this tag in versions " + member.field.tagged();
                 throw json.mismatch(expected).in(name).in(UNKNOWN);
             }
         }
         return unknown;
-    }
-
-    // JSON that was written with an earlier schema has the newer fields as unknown tags.
-    private static boolean isValue(Member member, byte[] data) {
-        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE, new char[0]);
-        try {
-            member.form.decode(bytes);
-        } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            return false;
-        }
-        return member.isTagged() && bytes.in.remaining() == 0;
     }
 
     /** Writes the section. A member is written if its end in {@code values} is positive. */
@@ -121,17 +115,34 @@ final class TagSection {
             }
             if (end > 0) {
                 fields.put(member.field.tag(), Arrays.copyOfRange(values, starts[member.index], end));
+            } else if (member.isAlwaysWritten) {
+                fields.putIfAbsent(member.field.tag(), member.defaultValue.bytes());
             }
         }
         if (json.isStored && type.kind() == Kind.UNION) {
             requireOneCase(fields.size(), !known.keySet().containsAll(fields.keySet()));
         }
+        put(fields, json.out);
+    }
+
+    /** Returns the section of a struct whose fields all have their defaults. */
+    byte[] defaultBytes() {
+        SortedMap<Integer, byte[]> fields = new TreeMap<>();
+        Stream.of(tagged)
+                .filter(member -> member.isAlwaysWritten)
+                .forEach(member -> fields.put(member.field.tag(), member.defaultValue.bytes()));
+        BodyBuffer out = new BodyBuffer(1);
+        put(fields, out);
+        return out.toByteArray();
+    }
+
+    private void put(SortedMap<Integer, byte[]> fields, BodyBuffer out) {
         if (exists) {
-            json.out.putVarint(fields.size());
+            out.putVarint(fields.size());
             fields.forEach((tag, data) -> {
-                json.out.putVarint(tag);
-                json.out.putVarint(data.length);
-                json.out.put(data);
+                out.putVarint(tag);
+                out.putVarint(data.length);
+                out.put(data);
             });
         }
     }
@@ -162,14 +173,16 @@ final class TagSection {
             if (member != null) {
                 decodeKnown(bytes, member, ends);
                 in.requireTaggedFieldEndIndex(tag, end);
-            } else if (bytes.isReadable) {
+                continue;
+            }
+            bytes.hasUnknownTags = true;
+            if (bytes.isReadable) {
                 ByteBuffer base64 = Base64.getEncoder().encode(in.readUntilIndex(end));
                 unknown = unknown == null ? new StringBuilder() : unknown.append(',');
                 unknown.append('"').append(tag).append("\":\"");
                 unknown.append(StandardCharsets.US_ASCII.decode(base64)).append('"');
             } else {
                 in.skipToIndex(end);
-                bytes.hasDroppedTags = true;
             }
         }
         if (unknown != null) {
@@ -186,7 +199,7 @@ final class TagSection {
                     member.field.tag(), member.field.tagged().toString());
         }
         int offset = bytes.in.offset();
-        if (member.defaultValue.isNext(bytes.in)) {
+        if (!member.isAlwaysWritten && member.defaultValue.isNext(bytes.in)) {
             return;
         }
         bytes.in.moveTo(offset);

@@ -45,7 +45,7 @@ final class TimeForm extends IntegerForm {
     }
 
     @Override
-    void check(long value) {
+    void check(long value, Encoding json) {
         if (!format.range().test(value)) {
             throw Mismatch.invalid(value + " is out of range for " + unit);
         }

@@ -31,7 +31,7 @@ public record EncodedJson(int version, byte[] body) {
         for (int version = versions.highest(); version >= versions.lowest(); version--) {
             try {
                 BodyEncoder.Body body = encoder.encode(JsonSource.of(json), version);
-                if (body.dropped().isEmpty()) {
+                if (!body.hasDroppedValues()) {
                     return new EncodedJson(version, body.bytes());
                 }
                 incomplete = incomplete == null ? new EncodedJson(version, body.bytes()) : incomplete;

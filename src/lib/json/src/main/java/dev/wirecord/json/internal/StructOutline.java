@@ -1,0 +1,104 @@
+package dev.wirecord.json.internal;
+
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.SourceFacts;
+import dev.wirecord.logical.ValidValues;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of a struct in all versions, with the facts from their markers. Immutable and thread-safe. */
+public final class StructOutline {
+
+    /**
+     * A field.
+     *
+     * @param name its member in JSON
+     * @param struct the outline of its type or element type, if that is a struct
+     */
+    public record Field(
+            FieldSchema schema,
+            int index,
+            String name,
+            LogicalType type,
+            SourceFacts facts,
+            @Nullable StructOutline struct) {
+
+        /** Returns the kind of the field's type. */
+        public Kind kind() {
+            return type.kind();
+        }
+    }
+
+    private final StructSchema schema;
+    private final List<Field> fields = new ArrayList<>();
+    private final Map<String, Field> byName = new HashMap<>();
+
+    /** The fields that some versions cannot write if the JSON omits them. */
+    final List<Field> notOmittable = new ArrayList<>();
+
+    final Versions flexible;
+
+    static StructOutline of(MessageSchema message) {
+        return new StructOutline(message, message.body(), new IdentityHashMap<>());
+    }
+
+    private StructOutline(
+            MessageSchema message, StructSchema schema, IdentityHashMap<StructSchema, StructOutline> known) {
+        this.schema = schema;
+        this.flexible = schema.flexible(message.flexible());
+        for (FieldSchema field : schema.fields()) {
+            StructSchema struct = field.struct();
+            if (struct != null && !known.containsKey(struct)) {
+                known.put(struct, new StructOutline(message, struct, known));
+            }
+            Field outline = new Field(
+                    field,
+                    fields.size(),
+                    JsonNames.of(field),
+                    LogicalType.of(field),
+                    SourceFacts.of(field),
+                    known.get(struct));
+            fields.add(outline);
+            if (!outline.facts().isRetired() && limitsVersionIfOmitted(field, message.versions())) {
+                notOmittable.add(outline);
+            }
+        }
+        JsonNames.indexes(schema).forEach((name, index) -> byName.put(name, fields.get(index)));
+    }
+
+    private static boolean limitsVersionIfOmitted(FieldSchema field, Versions all) {
+        Versions present = field.versions().intersect(all);
+        if (field.isNullByDefault() && !field.nullable().isNone()) {
+            return !field.nullable().contains(present);
+        }
+        return !field.hasTag() && !present.contains(all) && ValidValues.isRequired(field, present.highest());
+    }
+
+    /** Returns the struct. */
+    public StructSchema schema() {
+        return schema;
+    }
+
+    /** Returns the field at an index. */
+    public Field field(int index) {
+        return fields.get(index);
+    }
+
+    /** Returns the field with this member name or component name, or null. */
+    public @Nullable Field field(String name) {
+        return byName.get(name);
+    }
+
+    List<Field> fields() {
+        return fields;
+    }
+}
