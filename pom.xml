@@ -69,7 +69,9 @@
     <test.rest>browser | jdk | ((broker | slow) &amp; !core)</test.rest>
     <excludedGroups>${test.rest}</excludedGroups>
 
+    <apicurio.version>2.6.13.Final</apicurio.version>
     <auto-service.version>1.1.1</auto-service.version>
+    <avro.version>1.12.2</avro.version>
     <compile-testing.version>0.24.0</compile-testing.version>
     <!-- Runs on Java 17, as the tests do. -->
     <ecj.version>3.40.0</ecj.version>
@@ -97,6 +99,7 @@
     <newest-kafka.version>4.4.0</newest-kafka.version>
     <!-- The last version before 4.0 dropped what brokers older than 2.1 speak. -->
     <older-kafka.version>3.9.1</older-kafka.version>
+    <parquet.version>1.17.1</parquet.version>
     <!-- The version that Flink has. -->
     <kryo.version>5.6.2</kryo.version>
     <!-- The versions that kafka-clients has, as most programs get theirs from there. -->

@@ -16,7 +16,6 @@
   <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson and codecs written by hand. Never shipped.</description>
 
   <properties>
-    <avro.version>1.12.2</avro.version>
     <fory.version>1.6.0</fory.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Brings Agrona 1.23, which needs no JVM options, unlike Agrona 2. -->

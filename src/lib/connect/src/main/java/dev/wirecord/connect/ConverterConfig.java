@@ -5,27 +5,34 @@ import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.WirecordJsonException;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.SchemaText;
-import dev.wirecord.logical.Events;
+import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /** The configs of one message: the converter's defaults, or those of a topic. */
 final class ConverterConfig {
 
     static final String SCHEMA_FILE = "schema.file";
     static final String SCHEMA_TEXT = "schema.text";
+    static final String JSON_TOPICS = "json.topics";
 
     private static final String VERSION = "version";
     private static final String DECIMAL_SCALE = "decimal.scale";
     private static final String TIME_PRECISION = "time.precision";
     private static final String KEEP_UNKNOWN_TAGS = "keep.unknown.tags";
+    private static final String SEALED_DISCRIMINATOR = "sealed.discriminator";
+    private static final String MAP_FORMAT = "map.format";
 
     // The limit of the codecs.
     private static final int MAX_SCALE = 10_000;
@@ -60,7 +67,8 @@ final class ConverterConfig {
                         null,
                         Importance.MEDIUM,
                         "The version range that a source writes, such as 1+ or 1-2. Each value gets the lowest version"
-                                + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions.")
+                                + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
+                                + " An open range excludes a draft version.")
                 .define(
                         DECIMAL_SCALE,
                         ConfigDef.Type.INT,
@@ -76,7 +84,32 @@ final class ConverterConfig {
                         ConfigDef.ValidString.in("nanos", "millis"),
                         Importance.MEDIUM,
                         "With millis, a sink gets exact instants, local date-times and local times as Timestamp and"
-                                + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings.")
+                                + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings. With millis, a"
+                                + " source's time is also truncated if its field holds only milliseconds.")
+                .define(
+                        SEALED_DISCRIMINATOR,
+                        ConfigDef.Type.STRING,
+                        null,
+                        new ConfigDef.NonEmptyString(),
+                        Importance.MEDIUM,
+                        "If set, a sealed interface gets a field of this name with the name of its case, and no struct"
+                                + " is empty. The Flatten transformation and Parquet need that.")
+                .define(
+                        MAP_FORMAT,
+                        ConfigDef.Type.STRING,
+                        "map",
+                        ConfigDef.ValidString.in("map", "entries"),
+                        Importance.MEDIUM,
+                        "With entries, a sink gets a map as an array of structs with key and value. The Flatten"
+                                + " transformation rejects maps.")
+                .define(
+                        JSON_TOPICS,
+                        ConfigDef.Type.STRING,
+                        "__debezium-heartbeat.*",
+                        ConverterConfig::validatePattern,
+                        Importance.LOW,
+                        "A regular expression for the topics on which a source writes its connector's own records, such"
+                                + " as heartbeats. They are written as plain JSON. It cannot be set for one topic.")
                 .define(
                         KEEP_UNKNOWN_TAGS,
                         ConfigDef.Type.BOOLEAN,
@@ -88,6 +121,14 @@ final class ConverterConfig {
     private static void validateScale(String name, Object value) {
         if (value != null) {
             ConfigDef.Range.between(0, MAX_SCALE).ensureValid(name, value);
+        }
+    }
+
+    private static void validatePattern(String name, Object value) {
+        try {
+            Pattern.compile(Objects.toString(value, ""));
+        } catch (PatternSyntaxException e) {
+            throw new ConfigException(name, value, "must be a regular expression: " + e.getDescription());
         }
     }
 
@@ -119,9 +160,7 @@ final class ConverterConfig {
     Versions versions(MessageSchema schema) {
         String text = (String) values.get(VERSION);
         try {
-            Versions range = text == null
-                    ? Events.defaultRange(schema, "this config").orElse(schema.versions())
-                    : Versions.parse(text);
+            Versions range = text == null ? WriteRanges.byDefault(schema, "this config") : Versions.parse(text);
             schema.requireVersion(range.lowest());
             schema.requireVersion(range.isOpen() ? range.lowest() : range.highest());
             return range;
@@ -140,6 +179,25 @@ final class ConverterConfig {
 
     boolean keepsUnknownTags() {
         return values.get(KEEP_UNKNOWN_TAGS) instanceof Boolean keep && keep;
+    }
+
+    @Nullable String discriminator() {
+        return (String) values.get(SEALED_DISCRIMINATOR);
+    }
+
+    /** Returns the error for a discriminator that has the name of another field of a struct. */
+    ConfigException discriminatorConflict(String struct) {
+        return invalid(
+                SEALED_DISCRIMINATOR,
+                new IllegalArgumentException(struct + " already has a field named " + discriminator()));
+    }
+
+    boolean hasMapEntries() {
+        return "entries".equals(values.get(MAP_FORMAT));
+    }
+
+    Pattern jsonTopics() {
+        return Pattern.compile(Objects.toString(values.get(JSON_TOPICS), ""));
     }
 
     private ConfigException invalid(String name, RuntimeException cause) {

@@ -6,14 +6,17 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.BodyEncoder;
+import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.json.internal.JsonSource;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the stored values of one message in both directions. Immutable and thread-safe. */
@@ -22,13 +25,16 @@ final class MessageConverter {
     private final MessageSchema message;
     private final Versions writeVersions;
     private final Mapping mapping;
+    private final SourceValues source;
     private final BodyEncoder encoder;
 
     MessageConverter(ConverterConfig config) {
         message = config.loadSchema();
         writeVersions = config.versions(message);
         mapping = new SinkMappings(message, config).body();
-        encoder = new BodyEncoder(new MessageForms(message), MissingFields.VERSIONED);
+        MessageForms forms = new MessageForms(message);
+        source = new SourceValues(forms, config);
+        encoder = new BodyEncoder(forms, MissingFields.VERSIONED);
     }
 
     SchemaAndValue deserialize(byte[] stored) {
@@ -45,7 +51,12 @@ final class MessageConverter {
         }
         FieldValues values = ValueReader.read(message, version, buffer, BodyDecoder.NO_COUNT_LIMITS);
         try {
-            return new SchemaAndValue(mapping.schema(), mapping.convert(values));
+            Struct struct = (Struct) Objects.requireNonNull(mapping.convert(values));
+            // A tag may not exist in the versions below the one that it was read in.
+            if (mapping.schema().field(JsonNames.VERSION) != null && UnknownTags.areIn(values)) {
+                struct.put(JsonNames.VERSION, version);
+            }
+            return new SchemaAndValue(mapping.schema(), struct);
         } catch (RuntimeException e) {
             throw FieldException.in(message.name(), e);
         }
@@ -53,6 +64,6 @@ final class MessageConverter {
 
     /** Goes through the JSON encoder, which validates, sorts sets and maps, and chooses the version as the serde does. */
     byte[] serialize(@Nullable Schema schema, Object value) {
-        return encoder.encodeStored(JsonSource.of(SourceValues.toJson(message, schema, value)), writeVersions);
+        return encoder.encodeStored(JsonSource.of(source.toJson(schema, value)), writeVersions);
     }
 }

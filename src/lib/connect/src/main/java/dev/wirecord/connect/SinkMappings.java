@@ -2,6 +2,7 @@ package dev.wirecord.connect;
 
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 
 /**
  * Maps all versions of a message to one Connect schema. No Connect schema has a default value, because {@code Struct.get}
@@ -29,35 +31,69 @@ final class SinkMappings {
 
     private final MessageSchema message;
     private final ScalarMappings scalars;
-    private final boolean keepsUnknownTags;
+    private final ConverterConfig config;
+
+    /** The key and value schemas of the first map whose keys are not strings. */
+    private List<Schema> unnamedMap;
 
     SinkMappings(MessageSchema message, ConverterConfig config) {
         this.message = message;
         this.scalars = new ScalarMappings(config);
-        this.keepsUnknownTags = config.keepsUnknownTags();
+        this.config = config;
+        this.unnamedMap =
+                keepsUnknownTags(message.body()) ? List.of(Schema.INT32_SCHEMA, Schema.BYTES_SCHEMA) : List.of();
     }
 
     Mapping body() {
         // Sinks that check schema compatibility require a version.
         SchemaBuilder builder =
                 SchemaBuilder.struct().version(message.versions().highest());
-        return struct(builder, message.body(), LogicalType.PLAIN, /* isOptional= */ false);
+        return struct(builder, message.body(), LogicalType.PLAIN, /* isOptional= */ false, /* isBody= */ true);
     }
 
-    private Mapping struct(SchemaBuilder builder, StructSchema struct, LogicalType type, boolean isOptional) {
+    private Mapping struct(
+            SchemaBuilder builder, StructSchema struct, LogicalType type, boolean isOptional, boolean isBody) {
+        // Flatten drops an empty struct, and Parquet rejects it.
+        String discriminator = type.kind() == Kind.UNION || isEmpty(struct) ? config.discriminator() : null;
+        if (discriminator != null) {
+            requireUnused(discriminator, struct);
+            builder.field(discriminator, Schema.STRING_SCHEMA);
+        }
         List<StructConversion.Member> members = new ArrayList<>();
         for (FieldSchema field : struct.fields()) {
             // Sinks such as JDBC can add a column only if it is optional.
             boolean isAdded = field.hasTag() || !field.versions().contains(message.versions());
             Mapping mapping = field(field, isAdded);
-            builder.field(JsonNames.of(field), mapping.schema());
+            if (discriminator == null || field.struct() == null || !isEmpty(field.struct())) {
+                builder.field(JsonNames.of(field), mapping.schema());
+            }
             members.add(new StructConversion.Member(field, mapping));
         }
-        if (keepsUnknownTags && !struct.flexible(message.flexible()).isNone()) {
-            builder.field(StructConversion.UNKNOWN_TAGS, StructConversion.UNKNOWN_TAGS_SCHEMA);
+        Mapping unknownTags = keepsUnknownTags(struct) ? UnknownTags.mapping(config.hasMapEntries()) : null;
+        if (unknownTags != null) {
+            builder.field(JsonNames.UNKNOWN_TAGS, unknownTags.schema());
+        }
+        if (isBody && config.keepsUnknownTags() && WriteRanges.carriesVersion(message)) {
+            builder.field(JsonNames.VERSION, Schema.OPTIONAL_INT32_SCHEMA);
         }
         Schema schema = Mapping.build(builder.name(struct.name()), isOptional);
-        return new Mapping(schema, new StructConversion(schema, members, type)::convert);
+        return new Mapping(schema, new StructConversion(schema, members, type, unknownTags, discriminator)::convert);
+    }
+
+    private boolean keepsUnknownTags(StructSchema struct) {
+        return config.keepsUnknownTags() && !struct.flexible(message.flexible()).isNone();
+    }
+
+    private boolean isEmpty(StructSchema struct) {
+        return struct.fields().isEmpty() && !keepsUnknownTags(struct);
+    }
+
+    private void requireUnused(String name, StructSchema struct) {
+        if (JsonNames.indexes(struct).containsKey(name)
+                || name.equals(JsonNames.UNKNOWN_TAGS)
+                || name.equals(JsonNames.VERSION)) {
+            throw config.discriminatorConflict(struct.name());
+        }
     }
 
     private Mapping field(FieldSchema field, boolean isForcedOptional) {
@@ -83,7 +119,7 @@ final class SinkMappings {
             return scalars.of(field, isOptional);
         }
         if (type.kind() != Kind.OPTIONAL) {
-            return struct(SchemaBuilder.struct(), struct, type, isOptional);
+            return struct(SchemaBuilder.struct(), struct, type, isOptional, /* isBody= */ false);
         }
         FieldSchema content = struct.fields().get(0);
         Mapping mapping = field(content, /* isForcedOptional= */ true);
@@ -106,8 +142,35 @@ final class SinkMappings {
     private Mapping map(StructSchema entry, boolean isOptional) {
         Mapping key = field(entry.fields().get(0), /* isForcedOptional= */ false);
         Mapping value = field(entry.fields().get(1), /* isForcedOptional= */ false);
-        Schema schema = Mapping.build(SchemaBuilder.map(key.schema(), value.schema()), isOptional);
-        return new Mapping(schema, wire -> entries((List<?>) wire, key, value));
+        if (!config.hasMapEntries()) {
+            Schema schema = Mapping.build(mapSchema(entry.name(), key.schema(), value.schema()), isOptional);
+            return new Mapping(schema, wire -> entries((List<?>) wire, key, value));
+        }
+        Schema pair = SchemaBuilder.struct()
+                .name(entry.name())
+                .field("key", key.schema())
+                .field("value", value.schema())
+                .build();
+        return new Mapping(
+                Mapping.build(SchemaBuilder.array(pair), isOptional),
+                wire -> entries((List<?>) wire, key, value).entrySet().stream()
+                        .map(each -> new Struct(pair).put("key", each.getKey()).put("value", each.getValue()))
+                        .toList());
+    }
+
+    /**
+     * Starts the schema of a map. Avro converters turn one with other keys than strings into records that are named after
+     * it, or else MapEntry, so only one kind of such maps can be without a name.
+     */
+    private SchemaBuilder mapSchema(String entryName, Schema key, Schema value) {
+        SchemaBuilder map = SchemaBuilder.map(key, value);
+        if (key.type() == Schema.Type.STRING) {
+            return map;
+        }
+        if (unnamedMap.isEmpty()) {
+            unnamedMap = List.of(key, value);
+        }
+        return unnamedMap.equals(List.of(key, value)) ? map : map.name(entryName);
     }
 
     private static Map<Object, Object> entries(List<?> entries, Mapping keys, Mapping values) {

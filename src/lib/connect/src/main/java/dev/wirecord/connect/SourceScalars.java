@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.wirecord.json.internal.StructOutline;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Category;
@@ -26,10 +27,29 @@ final class SourceScalars {
 
     private static final Pattern ENUM_CODE = Pattern.compile("-?[0-9]{1,10}");
 
-    private SourceScalars() {}
+    // Cutting digits rounds as the codecs do: an instant toward the past, and a duration toward zero.
+    private static final Pattern BELOW_MILLIS = Pattern.compile("(?<=\\.[0-9]{3})[0-9]{1,6}");
 
-    static JsonNode toJson(FieldSchema field, @Nullable Schema schema, Object value) {
-        LogicalType type = LogicalType.of(field);
+    private final boolean truncatesToMillis;
+
+    SourceScalars(ConverterConfig config) {
+        this.truncatesToMillis = config.truncatesToMillis();
+    }
+
+    JsonNode toJson(StructOutline.Field field, @Nullable Schema schema, Object value) {
+        Kind kind = field.kind();
+        if (kind.category() != Category.TIME) {
+            return toJson(field.schema(), field.type(), schema, value);
+        }
+        String text = DebeziumTypes.toText(kind, schema, value).orElse(value instanceof String given ? given : null);
+        if (text == null) {
+            return toJson(field.schema(), field.type(), schema, value);
+        }
+        boolean truncates = truncatesToMillis && (kind == Kind.EPOCH_MILLIS || kind == Kind.DURATION_MILLIS);
+        return TextNode.valueOf(truncates ? BELOW_MILLIS.matcher(text).replaceFirst("") : text);
+    }
+
+    static JsonNode toJson(FieldSchema field, LogicalType type, @Nullable Schema schema, Object value) {
         if (value instanceof String text) {
             // A sink gets the unknown code of an open enum as digits.
             boolean isCode = type.kind() == Kind.ENUM
@@ -59,11 +79,12 @@ final class SourceScalars {
         throw mismatch(describe(field), value);
     }
 
-    /** Rejects a connector's own time type, such as Debezium's microseconds, which would be stored in the wrong unit. */
+    /** Rejects a connector's own time type, which might be stored in the wrong unit. */
     private static void requireKnownUnit(Kind kind, @Nullable Schema schema) {
         if (kind.isTimeInteger() && schema != null && schema.name() != null) {
             throw new IllegalArgumentException("the unit of " + schema.name() + " is unknown; expected Connect's"
-                    + " Timestamp, Date or Time, an ISO 8601 string, or a plain integer of " + kind.keyword());
+                    + " Timestamp, Date or Time, one of Debezium's types, an ISO 8601 string, or a plain integer of "
+                    + kind.keyword());
         }
     }
 

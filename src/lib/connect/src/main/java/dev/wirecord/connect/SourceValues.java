@@ -5,17 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.json.internal.JsonNames;
-import dev.wirecord.logical.Layouts;
-import dev.wirecord.logical.LogicalType;
+import dev.wirecord.json.internal.MessageForms;
+import dev.wirecord.json.internal.StructOutline;
+import dev.wirecord.json.internal.StructOutline.Field;
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.schema.FieldSchema;
-import dev.wirecord.schema.MessageSchema;
-import dev.wirecord.schema.ScalarType;
-import dev.wirecord.schema.StructSchema;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
@@ -25,49 +20,52 @@ final class SourceValues {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private static final FieldSchema TAG =
-            FieldSchema.of("Key", ScalarType.INT32).build();
-    private static final FieldSchema TAG_DATA =
-            FieldSchema.of("Value", ScalarType.BYTES).build();
+    private final String messageName;
+    private final StructOutline body;
+    private final SourceScalars scalars;
+    private final @Nullable String discriminator;
 
-    private SourceValues() {}
+    SourceValues(MessageForms forms, ConverterConfig config) {
+        this.messageName = forms.schema().name();
+        this.body = forms.outline();
+        this.scalars = new SourceScalars(config);
+        this.discriminator = config.discriminator();
+    }
 
-    static JsonNode toJson(MessageSchema message, @Nullable Schema schema, Object value) {
+    JsonNode toJson(@Nullable Schema schema, Object value) {
         try {
             if (!(value instanceof Struct) && !(value instanceof Map)) {
                 throw SourceScalars.mismatch("a Struct or a Map", value);
             }
-            return object(message.body(), schema, value);
+            return object(body, Kind.PLAIN, schema, value);
         } catch (RuntimeException e) {
-            throw FieldException.in(message.name(), e);
+            throw FieldException.in(messageName, e);
         }
     }
 
-    private static JsonNode value(FieldSchema field, @Nullable Schema schema, @Nullable Object value) {
+    private JsonNode value(Field field, @Nullable Schema schema, @Nullable Object value) {
         if (value instanceof Collection<?> elements) {
             return array(field, valueSchema(schema), elements);
         }
-        return value instanceof Map<?, ?> entries && LogicalType.is(field, Kind.MAP)
-                ? map(field.struct().fields().get(0), field.struct().fields().get(1), schema, entries)
+        StructOutline entry = field.struct();
+        return value instanceof Map<?, ?> entries && field.kind() == Kind.MAP && entry != null
+                ? map(entry.field(0), entry.field(1), schema, entries)
                 : single(field, schema, value);
     }
 
-    private static JsonNode single(FieldSchema field, @Nullable Schema schema, @Nullable Object value) {
-        if (value == null) {
+    private JsonNode single(Field field, @Nullable Schema schema, @Nullable Object given) {
+        if (given == null) {
             return NODES.nullNode();
         }
-        if (Layouts.valueType(field) instanceof StructSchema struct) {
-            if (value instanceof Struct || value instanceof Map) {
-                return object(struct, schema, value);
-            }
-            if (LogicalType.is(field, Kind.OPTIONAL)) {
-                return SourceScalars.toJson(struct.fields().get(0), schema, value);
-            }
+        Object value = DebeziumTypes.toDecimal(given);
+        StructOutline struct = field.struct();
+        if (struct != null && (value instanceof Struct || value instanceof Map)) {
+            return object(struct, field.kind(), schema, value);
         }
-        return SourceScalars.toJson(field, schema, value);
+        return scalars.toJson(struct != null && field.kind() == Kind.OPTIONAL ? struct.field(0) : field, schema, value);
     }
 
-    private static JsonNode array(FieldSchema field, @Nullable Schema elementSchema, Collection<?> elements) {
+    private JsonNode array(Field field, @Nullable Schema elementSchema, Collection<?> elements) {
         ArrayNode array = NODES.arrayNode(elements.size());
         try {
             elements.forEach(element -> array.add(single(field, elementSchema, element)));
@@ -77,7 +75,7 @@ final class SourceValues {
         return array;
     }
 
-    private static JsonNode map(FieldSchema key, FieldSchema value, @Nullable Schema schema, Map<?, ?> entries) {
+    private JsonNode map(Field key, Field value, @Nullable Schema schema, Map<?, ?> entries) {
         Schema keySchema = schema != null && schema.type() == Schema.Type.MAP ? schema.keySchema() : null;
         ObjectNode object = NODES.objectNode();
         try {
@@ -85,8 +83,7 @@ final class SourceValues {
                 if (entry.getKey() == null) {
                     throw new IllegalArgumentException("a map key must not be null");
                 }
-                String name =
-                        SourceScalars.toJson(key, keySchema, entry.getKey()).asText();
+                String name = scalars.toJson(key, keySchema, entry.getKey()).asText();
                 if (object.has(name)) {
                     throw new IllegalArgumentException("duplicate map key");
                 }
@@ -98,58 +95,82 @@ final class SourceValues {
         return object;
     }
 
-    private static JsonNode object(StructSchema struct, @Nullable Schema schema, Object value) {
-        Map<String, FieldSchema> targets = new HashMap<>();
-        struct.fields().forEach(field -> targets.put(JsonNames.of(field), field));
+    private JsonNode object(StructOutline struct, Kind kind, @Nullable Schema schema, Object value) {
         ObjectNode object = NODES.objectNode();
         if (value instanceof Struct source) {
-            for (Field field : source.schema().fields()) {
-                put(
-                        object,
-                        field.name(),
-                        targets.get(field.name()),
-                        field.schema(),
-                        source.getWithoutDefault(field.name()));
-            }
+            source.schema()
+                    .fields()
+                    .forEach(field ->
+                            put(object, struct, field.name(), field.schema(), source.getWithoutDefault(field.name())));
         } else {
-            ((Map<?, ?>) value).forEach((key, member) -> {
-                String name = String.valueOf(key);
-                put(object, name, targets.get(name), valueSchema(schema), member);
-            });
+            ((Map<?, ?>) value)
+                    .forEach((key, member) -> put(object, struct, String.valueOf(key), valueSchema(schema), member));
+        }
+        if (discriminator != null && struct.field(discriminator) == null) {
+            removeDiscriminator(object, struct, kind, discriminator);
         }
         return object;
     }
 
-    private static void put(
-            ObjectNode object,
-            String name,
-            @Nullable FieldSchema target,
-            @Nullable Schema schema,
-            @Nullable Object value) {
+    private static void removeDiscriminator(ObjectNode object, StructOutline struct, Kind kind, String name) {
+        JsonNode value = kind == Kind.UNION || struct.schema().fields().isEmpty() ? object.remove(name) : null;
+        if (kind != Kind.UNION || value == null || value.isNull()) {
+            return;
+        }
+        // A case without components has no field. An unknown case is in the unknown tags, and named by its code.
+        Field named = struct.field(value.asText());
+        if (named != null && !object.hasNonNull(named.name())) {
+            object.putObject(named.name());
+        } else if (named == null && !object.path(JsonNames.UNKNOWN_TAGS).has(value.asText())) {
+            throw FieldException.in(
+                    name, new IllegalArgumentException(struct.schema().name() + " has no case " + value));
+        }
+    }
+
+    private void put(
+            ObjectNode object, StructOutline struct, String name, @Nullable Schema schema, @Nullable Object value) {
         try {
+            Field target = struct.field(name);
             if (target != null) {
                 putField(object, name, target, schema, value);
-            } else if (!name.equals(StructConversion.UNKNOWN_TAGS)) {
-                // The encoder rejects the name, and suggests a similar one.
-                object.put(name, value == null ? null : value.getClass().getSimpleName());
-            } else if (value instanceof Map<?, ?> tags) {
-                object.set(name, map(TAG, TAG_DATA, schema, tags));
-            } else if (value != null) {
-                throw SourceScalars.mismatch("a Map", value);
+            } else {
+                putOther(object, name, value);
             }
         } catch (RuntimeException e) {
             throw FieldException.in(name, e);
         }
     }
 
-    private static void putField(
-            ObjectNode object, String name, FieldSchema target, @Nullable Schema schema, @Nullable Object value) {
+    private void putOther(ObjectNode object, String name, @Nullable Object value) {
+        if (value == null) {
+            if (!name.equals(JsonNames.UNKNOWN_TAGS) && !name.equals(JsonNames.VERSION)) {
+                object.putNull(name);
+            }
+        } else if (name.equals(JsonNames.UNKNOWN_TAGS)) {
+            object.set(name, UnknownTags.toJson(value));
+        } else if (name.equals(JsonNames.VERSION) && value instanceof Number version) {
+            object.put(name, version.longValue());
+        } else {
+            // The encoder rejects an unknown name, and suggests a similar one.
+            object.put(
+                    name,
+                    name.equals(discriminator)
+                            ? value.toString()
+                            : value.getClass().getSimpleName());
+        }
+    }
+
+    private void putField(
+            ObjectNode object, String name, Field target, @Nullable Schema schema, @Nullable Object value) {
+        if (target.facts().isRetired()) {
+            return;
+        }
         if (value != null) {
             object.set(name, value(target, schema, value));
             return;
         }
         boolean isNullable =
-                !target.nullable().isNone() || !LogicalType.of(target).absent().isEmpty();
+                !target.schema().nullable().isNone() || !target.type().absent().isEmpty();
         // Struct.get would also replace a null that both sides can hold.
         if (schema != null && schema.defaultValue() != null && !(isNullable && schema.isOptional())) {
             object.set(name, value(target, schema, schema.defaultValue()));

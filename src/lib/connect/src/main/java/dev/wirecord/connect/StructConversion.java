@@ -1,6 +1,7 @@
 package dev.wirecord.connect;
 
 import dev.wirecord.explain.FieldValues;
+import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
@@ -14,35 +15,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the wire values of a record or a union to a {@link Struct}. */
 final class StructConversion {
 
-    static final String UNKNOWN_TAGS = "_unknownTaggedFields";
-    static final Schema UNKNOWN_TAGS_SCHEMA = SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.BYTES_SCHEMA)
-            .optional()
-            .build();
-
     private final Schema schema;
     private final List<Member> members;
     private final LogicalType type;
-    private final @Nullable Field unknownTags;
+    private final @Nullable Field[] fields;
+    private final @Nullable Mapping unknownTags;
+    private final @Nullable String discriminator;
 
     /** A field, with the wire value that it has in records that lack it. */
     static final class Member {
 
         private final String name;
+        private final String column;
         private final Mapping mapping;
         private final @Nullable Object fallback;
 
         Member(FieldSchema field, Mapping mapping) {
             this.name = field.name();
+            this.column = JsonNames.of(field);
             this.mapping = mapping;
             this.fallback = validDefault(field, mapping);
         }
@@ -74,11 +72,25 @@ final class StructConversion {
         }
     }
 
-    StructConversion(Schema schema, List<Member> members, LogicalType type) {
+    /**
+     * Creates a conversion. A member is left out if the schema lacks its field.
+     *
+     * @param unknownTags the mapping of the struct's unknown tags, or null to drop them
+     * @param discriminator the field for the name of the case or the record, or null
+     */
+    StructConversion(
+            Schema schema,
+            List<Member> members,
+            LogicalType type,
+            @Nullable Mapping unknownTags,
+            @Nullable String discriminator) {
         this.schema = schema;
         this.members = members;
+        this.fields =
+                members.stream().map(member -> schema.field(member.column)).toArray(Field[]::new);
         this.type = type;
-        this.unknownTags = schema.field(UNKNOWN_TAGS);
+        this.unknownTags = unknownTags;
+        this.discriminator = discriminator;
     }
 
     Struct convert(Object wire) {
@@ -87,21 +99,34 @@ final class StructConversion {
             requireOneCase(values);
         }
         Struct struct = new Struct(schema);
-        for (int i = 0; i < members.size(); i++) {
+        for (int i = 0; i < fields.length; i++) {
             Member member = members.get(i);
-            Field field = schema.fields().get(i);
             try {
-                struct.put(field, member.mapping.convert(values.fields().getOrDefault(member.name, member.fallback)));
+                if (fields[i] != null) {
+                    struct.put(
+                            fields[i],
+                            member.mapping.convert(values.fields().getOrDefault(member.name, member.fallback)));
+                }
             } catch (RuntimeException e) {
-                throw FieldException.in(field.name(), e);
+                throw FieldException.in(member.column, e);
             }
         }
-        if (unknownTags != null && !values.unknownTags().isEmpty()) {
-            Map<Integer, byte[]> tags = new TreeMap<>();
-            values.unknownTags().forEach((tag, data) -> tags.put(tag, ScalarMappings.bytes(data)));
-            struct.put(unknownTags, tags);
+        if (unknownTags != null) {
+            struct.put(JsonNames.UNKNOWN_TAGS, unknownTags.convert(values));
+        }
+        if (discriminator != null) {
+            struct.put(discriminator, type.kind() == Kind.UNION ? caseName(values) : schema.name());
         }
         return struct;
+    }
+
+    /** Returns the name of the case's field, or the code of an unknown case. */
+    private String caseName(FieldValues union) {
+        return members.stream()
+                .filter(member -> union.get(member.name) != null)
+                .map(member -> member.column)
+                .findFirst()
+                .orElseGet(() -> union.unknownTags().firstKey().toString());
     }
 
     private void requireOneCase(FieldValues union) {

@@ -82,6 +82,11 @@ final class TimeMappings {
         Instant instant = date.getClass().getName().equals("java.sql.Timestamp") && kind.isTimeStruct()
                 ? date.toInstant()
                 : Instant.ofEpochMilli(date.getTime());
+        return toText(kind, instant);
+    }
+
+    /** Converts an instant, which stands for a local time in UTC, as {@link #toText(Kind, Date)} does. */
+    static Optional<String> toText(Kind kind, Instant instant) {
         LocalDateTime utc = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         return switch (TimeFormat.of(kind).syntax()) {
             case TIMESTAMP, ZONED_TIMESTAMP -> Optional.of(instant.toString());

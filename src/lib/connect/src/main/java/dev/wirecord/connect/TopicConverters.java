@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +15,11 @@ final class TopicConverters {
 
     private final Map<String, MessageConverter> byTopic = new HashMap<>();
     private final @Nullable MessageConverter fallback;
+    private final Pattern jsonTopics;
 
     TopicConverters(Map<String, ?> configs) {
         ConverterConfig defaults = new ConverterConfig("", configs);
+        jsonTopics = defaults.jsonTopics();
         overrides(configs).forEach((topic, own) -> {
             Map<String, Object> merged = new HashMap<>(configs);
             if (own.containsKey(ConverterConfig.SCHEMA_FILE) || own.containsKey(ConverterConfig.SCHEMA_TEXT)) {
@@ -31,6 +34,7 @@ final class TopicConverters {
 
     private static Map<String, Map<String, Object>> overrides(Map<String, ?> configs) {
         Set<String> names = new TreeSet<>(ConverterConfig.definition().names());
+        names.remove(ConverterConfig.JSON_TOPICS);
         Map<String, Map<String, Object>> overrides = new HashMap<>();
         configs.forEach((key, value) -> {
             if (key.startsWith(PREFIX)) {
@@ -46,6 +50,13 @@ final class TopicConverters {
             }
         });
         return overrides;
+    }
+
+    /** Returns whether a source writes plain JSON to the topic. */
+    boolean isJson(String topic) {
+        return topic != null
+                && !byTopic.containsKey(topic)
+                && jsonTopics.matcher(topic).matches();
     }
 
     MessageConverter get(String topic) {

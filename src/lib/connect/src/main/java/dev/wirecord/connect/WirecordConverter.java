@@ -46,16 +46,25 @@ public final class WirecordConverter implements Converter, Versioned {
     }
 
     /**
-     * Serializes a {@code Struct}, or a {@code Map} with or without a schema. Null stays null.
+     * Serializes a {@code Struct}, or a {@code Map} with or without a schema. Null stays null. Topics that match
+     * {@code json.topics} get plain JSON.
      *
      * @throws DataException if the value does not match the message
      */
     @Override
     public byte @Nullable [] fromConnectData(String topic, @Nullable Schema schema, @Nullable Object value) {
         try {
-            return value == null ? null : converter(topic).serialize(schema, value);
+            if (value == null) {
+                return null;
+            }
+            return converters().isJson(topic)
+                    ? PlainJson.write(value)
+                    : converters().get(topic).serialize(schema, value);
         } catch (RuntimeException e) {
-            throw failure("Failed to serialize the " + subject + " for topic " + topic, e);
+            String hint = DebeziumTypes.isHeartbeat(schema)
+                    ? ", which has heartbeats and should match the config " + ConverterConfig.JSON_TOPICS
+                    : "";
+            throw failure("Failed to serialize the " + subject + " for topic " + topic + hint, e);
         }
     }
 
@@ -67,18 +76,18 @@ public final class WirecordConverter implements Converter, Versioned {
     @Override
     public SchemaAndValue toConnectData(String topic, byte @Nullable [] value) {
         try {
-            return value == null ? SchemaAndValue.NULL : converter(topic).deserialize(value);
+            return value == null ? SchemaAndValue.NULL : converters().get(topic).deserialize(value);
         } catch (RuntimeException e) {
             throw failure("Failed to deserialize the " + subject + " from topic " + topic, e);
         }
     }
 
-    private MessageConverter converter(String topic) {
+    private TopicConverters converters() {
         TopicConverters configured = converters;
         if (configured == null) {
             throw new IllegalStateException("configure(..) must be called first");
         }
-        return configured.get(topic);
+        return configured;
     }
 
     private static DataException failure(String context, RuntimeException cause) {

@@ -42,6 +42,9 @@ class ConfigTest {
             version           | latest | "latest" is not a version range
             decimal.scale     | -1     | must be at least 0
             time.precision    | micros | must be one of: nanos, millis
+            map.format        | json   | must be one of: map, entries
+            json.topics       | (      | must be a regular expression
+            topic.a.json.topics | a    | Unknown config topic.a.json.topics
             schema.file       | a.json | Exactly one of schema.file and schema.text must be set
             schema.text       | {      | Invalid config schema.text: line 1, column 2
             topic.a.version   | 7      | Invalid config topic.a.version

@@ -120,6 +120,19 @@ final class Messages {
     @KafkaMessage(type = DATA, versions = "0")
     record Samples(List<Byte> values) {}
 
+    record Marker() {}
+
+    /** The types that Avro, Parquet or Flatten cannot take as they are. */
+    @KafkaMessage(type = DATA, versions = "0-1", flexible = "0+")
+    record Awkward(
+            Payment payment,
+            Optional<Marker> marker,
+            Map<Integer, String> names,
+            Map<Long, Map<Short, Boolean>> flags,
+            Map<String, Marker> markers,
+            Set<Payment> methods,
+            TaggedFields unknown) {}
+
     private Messages() {}
 
     static String schemaText(Class<?> type) {

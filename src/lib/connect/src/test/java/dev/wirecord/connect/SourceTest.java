@@ -148,12 +148,12 @@ class SourceTest {
     }
 
     @Test
-    void rejectsAConnectorsOwnTimeType() {
+    void rejectsATimeTypeOfUnknownUnit() {
         Schema schema =
-                SchemaBuilder.struct().field("placed", SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp"));
+                SchemaBuilder.struct().field("placed", SchemaBuilder.int64().name("com.example.Ticks"));
 
         assertTrue(failure(orders, new Struct(schema).put("placed", 1L))
-                .startsWith("Order.placed: the unit of io.debezium.time.MicroTimestamp is unknown"));
+                .startsWith("Order.placed: the unit of com.example.Ticks is unknown"));
     }
 
     static Stream<Arguments> invalidFields() {

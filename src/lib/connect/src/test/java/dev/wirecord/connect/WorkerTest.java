@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -92,8 +93,11 @@ class WorkerTest {
         for (Class<?> type : List.of(Order.class, OrderKey.class, Refund.class)) {
             Files.writeString(directory.resolve(type.getSimpleName() + ".json"), Messages.schemaText(type));
         }
-        String manual =
-                String.join("\n", Page.read("connect.md").blocks("properties")).replace("/etc/kafka/schemas/", "");
+        // This worker lacks Debezium; DebeziumTest checks that block.
+        String manual = Page.read("connect.md").blocks("properties").stream()
+                .filter(block -> !block.contains("io.debezium"))
+                .collect(Collectors.joining("\n"))
+                .replace("/etc/kafka/schemas/", "");
         String sink = "name=sink\ntopics=orders,shop.refunds\nconnector.class=" + Bridge.Sink.class.getName();
         String source = "name=source\nerrors.log.enable=true\nconnector.class=" + Bridge.Source.class.getName();
         return new Worker(
