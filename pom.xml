@@ -70,6 +70,7 @@
     <excludedGroups>${test.rest}</excludedGroups>
 
     <apicurio.version>2.6.13.Final</apicurio.version>
+    <assertj.version>3.27.3</assertj.version>
     <auto-service.version>1.1.1</auto-service.version>
     <avro.version>1.12.2</avro.version>
     <compile-testing.version>0.24.0</compile-testing.version>
@@ -82,6 +83,7 @@
     <!-- Of the versions that have what tests need, this is the smallest. -->
     <gradle.version>5.6</gradle.version>
     <gson.version>2.13.2</gson.version>
+    <hamcrest.version>1.3</hamcrest.version>
     <jackson.version>2.23.1</jackson.version>
     <jackson-annotations.version>2.23</jackson-annotations.version>
     <!-- The version that Spring Boot has. -->

@@ -479,6 +479,9 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static byte statusToWire(Order.Status value) {
+        if (value == Order.Status.UNKNOWN && Conversions.allowsPlaceholders()) {
+            return -128;
+        }
         return switch (value) {
             case NEW -> 0;
             case PAID -> 1;

@@ -1,6 +1,7 @@
 package dev.wirecord.codec;
 
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.logical.Placeholders;
 import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.OpenEnum;
 import java.math.BigDecimal;
@@ -136,6 +137,11 @@ public final class Conversions {
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("invalid URI " + quote(text) + ": " + e.getReason());
         }
+    }
+
+    /** Returns whether a fallback constant may be written as an unused value, as it is between Flink's operators. */
+    public static boolean allowsPlaceholders() {
+        return Placeholders.areAllowed();
     }
 
     /** Creates the exception for a name that no constant of an enum has. */

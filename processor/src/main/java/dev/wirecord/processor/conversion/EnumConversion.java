@@ -6,6 +6,7 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.logical.Placeholders;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,12 @@ public record EnumConversion(
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        CodeBlock.Builder body = CodeBlock.builder().add("return switch (value) {\n$>");
+        CodeBlock.Builder body = CodeBlock.builder();
+        int unused = Placeholders.code(codes.keySet(), bits());
+        if (fallback != null && codes.size() < 1L << bits()) {
+            body.add(ConstantConversion.placeholder(javaType, fallback, CodeBlock.of("$L", unused)));
+        }
+        body.add("return switch (value) {\n$>");
         codes.forEach((code, name) -> body.addStatement("case $N -> $L", name, code));
         body.addStatement(
                 "default -> throw new $T($S + value.name() + $S)",
@@ -38,6 +44,15 @@ public record EnumConversion(
                 javaType,
                 body.add("$<};\n").build());
         return CodeBlock.of("$N($L)", method, value);
+    }
+
+    private int bits() {
+        return wireType.equals(TypeName.BYTE) ? Byte.SIZE : wireType.equals(TypeName.SHORT) ? Short.SIZE : Integer.SIZE;
+    }
+
+    @Override
+    public ConstantConversion withoutFallback() {
+        return new EnumConversion(javaType, wireType, codes, null);
     }
 
     @Override

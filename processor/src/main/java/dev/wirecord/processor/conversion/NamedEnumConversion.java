@@ -6,6 +6,7 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.logical.Placeholders;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,11 @@ public record NamedEnumConversion(
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        CodeBlock placeholder = fallback == null
+                ? CodeBlock.of("")
+                : ConstantConversion.placeholder(javaType, fallback, CodeBlock.of("$S", Placeholders.NAME));
         // An enum from another jar can gain constants that this codec could not read, and that the lock has not seen.
-        CodeBlock body = CodeBlock.builder()
+        CodeBlock body = placeholder.toBuilder()
                 .beginControlFlow("if ($L == null)", find(CodeBlock.of("value.name()"), scope))
                 .addStatement(
                         "throw new $T($S + value.name()$W+ $S)",
@@ -43,6 +47,11 @@ public record NamedEnumConversion(
                 .build();
         return CodeBlock.of(
                 "$N($L)", scope.method(javaType.simpleName() + "ToWire", wireType(), javaType, body), value);
+    }
+
+    @Override
+    public ConstantConversion withoutFallback() {
+        return new NamedEnumConversion(javaType, names, null);
     }
 
     @Override

@@ -26,7 +26,7 @@ public record OpenEnumConversion(TypeName javaType, ConstantConversion constants
         CodeBlock body = CodeBlock.builder()
                 .addStatement(
                         "return value.isKnown()$W? $L$W: $L",
-                        constants.toWire(CodeBlock.of("value.constant().orElseThrow()"), scope),
+                        constants.withoutFallback().toWire(CodeBlock.of("value.constant().orElseThrow()"), scope),
                         unknown())
                 .build();
         return CodeBlock.of("$N($L)", scope.method(methodName("ToWire"), wireType(), javaType, body), value);

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.logical.Events;
+import dev.wirecord.logical.Placeholders;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.Serializable;
@@ -29,6 +30,9 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
     private final transient String versions;
     private final transient Versions written;
     private final transient ToIntFunction<T> versionChoice;
+
+    // Created on first use, because that runs the record's constructors.
+    private transient volatile @Nullable KeySamples samples;
 
     private CodecSerializer(MessageCodec<T> codec, String versions) {
         this.codec = codec;
@@ -71,7 +75,7 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
         return CodecRegistry.load(recordType.getClassLoader()).codec(recordType);
     }
 
-    // A schema marks drafts only for requests, but no open range can start at one.
+    // The schemas of earlier releases mark drafts only for requests, but no open range can start at one.
     private static boolean hasDraft(MessageCodec<?> codec) {
         try {
             codec.lowestVersionIn(Versions.from(codec.versions().highest()));
@@ -90,8 +94,18 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
         return written;
     }
 
+    KeySamples samples() {
+        KeySamples known = samples;
+        if (known == null) {
+            known = KeySamples.of(codec, written);
+            samples = known;
+        }
+        return known;
+    }
+
+    /** Encodes a value. A job that only reads must be able to pass on the fallback constant of an enum. */
     private byte[] encode(T value) {
-        return codec.encodeWithVersion(value, versionChoice.applyAsInt(value));
+        return Placeholders.allow(() -> codec.encodeWithVersion(value, versionChoice.applyAsInt(value)));
     }
 
     @Override
@@ -175,10 +189,10 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
         return this;
     }
 
-    /** Returns null, because a record's constructor may reject defaults, and this serializer reuses no instances. */
+    /** Returns a sample value, or null if the record's constructors accept none. This serializer reuses no instances. */
     @Override
     public @Nullable T createInstance() {
-        return null;
+        return samples().first(codec).orElse(null);
     }
 
     @Override

@@ -18,6 +18,13 @@ import java.util.stream.Collectors;
  */
 final class KeyHash {
 
+    /** The reason for a rejected restore, with the remedies. */
+    static final String CHANGED = "it is a keyBy key whose hash codes have changed, so its state would not be found."
+            + " Declare a hashCode() that returns the old values. A record's implicit one starts at 0, and computes"
+            + " 31 * result + hash for each component; Objects.hash starts at 1, and so differs. The hash code of an"
+            + " enum or array differs in each JVM: use OpenEnum or List, and convert the state with the State"
+            + " Processor API";
+
     private KeyHash() {}
 
     /** Returns the component types of each record with an implicit {@code hashCode}, by path. Snapshots store the result. */

@@ -1,9 +1,12 @@
 package dev.wirecord.flink;
 
+import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.Placeholders;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.util.HashSet;
@@ -21,6 +24,7 @@ import java.util.TreeMap;
 final class WireLayout {
 
     private static final String CODE = " code ";
+    private static final String PLACEHOLDER = " fallback constant";
 
     private final MessageSchema schema;
     private final SortedMap<String, String> entries = new TreeMap<>();
@@ -48,12 +52,19 @@ final class WireLayout {
                 return Optional.of(
                         path + " is " + entry.getValue() + " in the state, but " + current + " in the record");
             }
+            if (path.endsWith(PLACEHOLDER) && hasCode(path, entry.getValue())) {
+                return Optional.of(path + " is stored as code " + entry.getValue() + ", which the record now uses");
+            }
             int code = path.indexOf(CODE);
             if (current == null && code >= 0 && closed.contains(path.substring(0, code))) {
                 return Optional.of("the state may have " + path + ", which the record lacks");
             }
         }
         return Optional.empty();
+    }
+
+    private boolean hasCode(String placeholderPath, String code) {
+        return entries.containsKey(placeholderPath.replace(PLACEHOLDER, CODE) + code);
     }
 
     private void addStruct(String path, StructSchema struct, int messageVersion) {
@@ -83,6 +94,12 @@ final class WireLayout {
                 entries.put(path + CODE + "(unknown)", "");
             } else {
                 closed.add(path);
+            }
+            if (type.unknown() == LogicalType.Unknown.REPLACED && !type.codes().isEmpty()) {
+                int bits = ((ScalarType) Layouts.valueType(field)).size() * Byte.SIZE;
+                entries.put(
+                        path + PLACEHOLDER,
+                        Integer.toString(Placeholders.code(type.codes().keySet(), bits)));
             }
         }
         StructSchema struct = field.struct();

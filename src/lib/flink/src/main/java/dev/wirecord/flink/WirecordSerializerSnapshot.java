@@ -28,14 +28,15 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
 
     private static final Logger LOG = LoggerFactory.getLogger(WirecordSerializerSnapshot.class);
 
-    // The name of this class and every format are stored data.
-    private static final int FORMAT = 1;
+    // The name of this class and every format are stored data. Format 2 added the samples.
+    private static final int FORMAT = 2;
 
     private String className = "";
     private String messageName = "";
     private Versions versions = Versions.NONE;
     private SortedMap<String, String> layout = new TreeMap<>();
     private SortedMap<String, String> hashInputs = new TreeMap<>();
+    private KeySamples samples = KeySamples.NONE;
 
     // The codec of the running generation; null if the job has none for the stored record.
     private @Nullable MessageCodec<?> codec;
@@ -51,6 +52,7 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         this.versions = serializer.written();
         this.layout = new WireLayout(current.schema(), versions).entries();
         this.hashInputs = KeyHash.inputsOf(current.recordType());
+        this.samples = serializer.samples();
     }
 
     @Override
@@ -66,19 +68,21 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         out.writeShort(versions.highest());
         writeMap(layout, out);
         writeMap(hashInputs, out);
+        samples.write(out);
     }
 
     @Override
     public void readSnapshot(int format, DataInputView in, ClassLoader userCodeClassLoader) throws IOException {
-        if (format != FORMAT) {
+        if (format < 1 || format > FORMAT) {
             throw new IOException("the serializer snapshot has format " + format
-                    + ", but this release of wirecord-flink reads only format " + FORMAT);
+                    + ", but this release of wirecord-flink reads only formats 1 to " + FORMAT);
         }
         className = in.readUTF();
         messageName = in.readUTF();
         versions = Versions.range(in.readShort(), in.readShort());
         layout = readMap(in);
         hashInputs = readMap(in);
+        samples = format == 1 ? KeySamples.NONE : KeySamples.read(in);
         codec = findCodec(userCodeClassLoader);
     }
 
@@ -147,10 +151,8 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         if (conflict.isPresent()) {
             return incompatible(old.describe(conflict.get()));
         }
-        if (KeyHash.differ(old.hashInputs, hashInputs) && KeyHash.isRestoringKeys()) {
-            return incompatible(
-                    old.describe("it is a keyBy key whose components have changed, and with them its hash codes."
-                            + " Declare a hashCode() that returns the old values"));
+        if (KeyHash.isRestoringKeys() && (KeyHash.differ(old.hashInputs, hashInputs) || old.samples.differIn(codec))) {
+            return incompatible(old.describe(KeyHash.CHANGED));
         }
         // Otherwise equal values would get other bytes, or the next snapshot would not list all versions in the state.
         boolean keepsBytes = versions.lowest() == old.versions.lowest() && versions.contains(old.versions);

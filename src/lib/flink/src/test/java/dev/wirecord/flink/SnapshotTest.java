@@ -5,11 +5,13 @@ import static dev.wirecord.flink.TypeInfoTest.serializer;
 import static dev.wirecord.flink.TypeInfoTest.write;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
@@ -32,6 +34,12 @@ class SnapshotTest {
             "@KafkaMessage(type = MessageType.DATA, versions = \"0\", flexible = \"0+\") public record ";
     private static final String V1 = V0.replace("\"0\"", "\"0-1\"");
     private static final String NEW_FIELD = "@KafkaField(versions = \"1+\") int added";
+    private static final String STRICT =
+            "{ public Strict { if (!id.equals(\"only\")) throw new IllegalArgumentException(); } }";
+    private static final String ARRAY = V0 + "Bytes(byte[] id) {}";
+    private static final String DEEP_ENUM = V0 + "Deep(@KafkaField(tag = 0) Optional<U> value) { public enum E { A }"
+            + " public sealed interface U { @KafkaCode(0) record First() implements U {}"
+            + " @KafkaCode(1) record Last(List<E> values) implements U {} } }";
 
     private static Generation first;
     private static Generation next;
@@ -51,6 +59,14 @@ class SnapshotTest {
                 V0 + "Open(OpenEnum<E> status) { public enum E { A } }",
                 V0 + "Union(U value) { public sealed interface U { @KafkaCode(0) record A() implements U {} } }",
                 V0 + "Unhashed(String id) " + hashCode,
+                V0 + "Rehashed(String name, int shop) {}",
+                V0 + "Advised(String name, int shop) {}",
+                V0 + "Changed(String id, int shop) " + hashCode,
+                V0 + "Strict(String id) " + STRICT,
+                V0 + "Fallback(E status) { public enum E { @KafkaCode(0) A, @KafkaUnknown X } }",
+                V0 + "Reused(E status) { public enum E { @KafkaCode(0) A, @KafkaUnknown X } }",
+                DEEP_ENUM,
+                ARRAY,
                 V0 + "Before(String id) {}",
                 V0 + "Deleted(String id) {}");
         next = Generation.compile(
@@ -66,6 +82,17 @@ class SnapshotTest {
                 V0 + "Union(U value) { public sealed interface U {"
                         + " @KafkaCode(0) record A() implements U {} @KafkaCode(1) record B() implements U {} } }",
                 V0 + "Unhashed(String id) {}",
+                V1 + "Rehashed(String name, int shop, " + NEW_FIELD + ") {"
+                        + " @Override public int hashCode() { return Objects.hash(name, shop); } }",
+                V1 + "Advised(String name, int shop, " + NEW_FIELD + ") {"
+                        + " @Override public int hashCode() { return 31 * name.hashCode() + shop; } }",
+                V0
+                        + "Changed(String id, int shop) { @Override public int hashCode() { return id.hashCode() + shop; } }",
+                V1 + "Strict(String id, " + NEW_FIELD + ") " + STRICT,
+                V0 + "Fallback(E status) { public enum E { @KafkaCode(0) A, @KafkaCode(1) B, @KafkaUnknown X } }",
+                V0 + "Reused(OpenEnum<E> status) { public enum E { @KafkaCode(0) A, @KafkaCode(-128) B } }",
+                DEEP_ENUM,
+                ARRAY,
                 V0.replace("type =", "name = \"Before\", type =") + "After(String id) {}");
     }
 
@@ -142,6 +169,45 @@ class SnapshotTest {
     }
 
     @Test
+    void keyIsIncompatibleIfASampleHasAnotherHashCode() throws Exception {
+        for (String name : List.of("Closed", "Deep", "Bytes", "Rehashed", "Changed")) {
+            assertTrue(asKey(name).isIncompatible(), name);
+            assertTrue(asState(of(first, name), next, of(next, name)).isCompatibleAsIs(), name);
+        }
+        assertTrue(asKey("Advised").isCompatibleAsIs());
+        assertTrue(asKey("Open").isCompatibleAsIs());
+    }
+
+    @Test
+    void keyWithAnEnumIsCompatibleInTheSameClassLoader() throws Exception {
+        assertTrue(StateSerializerProvider.fromNewRegisteredSerializer(of(first, "Closed"))
+                .setPreviousSerializerSnapshotForRestoredState(load(bytesOf(of(first, "Closed")), first))
+                .isCompatibleAsIs());
+    }
+
+    @Test
+    void keyWithoutASampleIsCheckedByItsComponents() throws Exception {
+        assertNull(of(first, "Strict").createInstance());
+        assertTrue(asKey("Strict").isIncompatible());
+    }
+
+    @Test
+    void placeholderOfAFallbackConstantCannotBecomeACode() throws Exception {
+        String stored = write(
+                of(first, "Fallback"),
+                first.create("Fallback", first.type("Fallback$E").getEnumConstants()[1]));
+
+        assertEquals("0400008000", stored);
+        assertTrue(asState(of(first, "Fallback"), next, of(next, "Fallback")).isCompatibleAsIs());
+        assertEquals("Fallback[status=X]", String.valueOf(read(of(next, "Fallback"), stored)));
+        assertIncompatible(
+                "Reused",
+                first,
+                next,
+                "version 0 field 0 fallback constant is stored as code -128, which the record now uses");
+    }
+
+    @Test
     void rollbackIsIncompatibleIfTheStateMayBeUnreadable() throws Exception {
         assertIncompatible("Order", next, first, "the state may have versions 0-1, but the record has versions 0");
         assertIncompatible(
@@ -195,7 +261,7 @@ class SnapshotTest {
     }
 
     /** Savepoints have this format, so it must stay readable. */
-    private static byte[] storedSnapshot(int format) throws IOException {
+    private static byte[] storedSnapshot(int format, int... sampleHashes) throws IOException {
         DataOutputSerializer out = new DataOutputSerializer(64);
         out.writeUTF("dev.wirecord.flink.WirecordSerializerSnapshot");
         out.writeInt(format);
@@ -216,20 +282,34 @@ class SnapshotTest {
                 out.writeUTF(text);
             }
         }
+        if (format > 1 && sampleHashes.length > 0) {
+            out.writeInt(sampleHashes.length);
+            for (int hash : sampleHashes) {
+                // A value without lines.
+                out.writeInt(4);
+                out.write(new byte[] {0, 0, 1, 0});
+                out.writeInt(hash);
+            }
+        }
         return out.getCopyOfBuffer();
     }
 
-    @Test
-    void snapshotFormatIsStable() throws Exception {
-        TypeSerializer<Object> current = of(first, "Retyped");
+    private static TypeSerializerSchemaCompatibility<Object> asStoredKey(byte[] snapshot) throws Exception {
+        return StateSerializerProvider.fromNewRegisteredSerializer(of(first, "Retyped"))
+                .setPreviousSerializerSnapshotForRestoredState(load(snapshot, first));
+    }
 
-        assertArrayEquals(storedSnapshot(1), bytesOf(current));
-        assertTrue(current.snapshotConfiguration()
-                .resolveSchemaCompatibility(load(storedSnapshot(1), first))
-                .isCompatibleAsIs());
+    @Test
+    void snapshotFormatsAreStable() throws Exception {
+        byte[] beforeSamples = storedSnapshot(2);
+
+        assertArrayEquals(beforeSamples, Arrays.copyOf(bytesOf(of(first, "Retyped")), beforeSamples.length));
+        assertTrue(asStoredKey(storedSnapshot(1)).isCompatibleAsIs());
+        assertTrue(asStoredKey(storedSnapshot(2, List.of().hashCode())).isCompatibleAsIs());
+        assertTrue(asStoredKey(storedSnapshot(2, List.of().hashCode(), 7)).isIncompatible());
         assertEquals(
-                "the serializer snapshot has format 2, but this release of wirecord-flink reads only format 1",
-                assertThrows(IOException.class, () -> load(storedSnapshot(2), first))
+                "the serializer snapshot has format 3, but this release of wirecord-flink reads only formats 1 to 2",
+                assertThrows(IOException.class, () -> load(storedSnapshot(3), first))
                         .getMessage());
     }
 }
