@@ -72,6 +72,17 @@
       <artifactId>auto-service-annotations</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-connect</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-api</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

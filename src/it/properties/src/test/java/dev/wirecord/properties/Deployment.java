@@ -6,7 +6,10 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.properties.DeclarationValues.Extra;
 import dev.wirecord.properties.EvolutionCounts.Outcome;
 import dev.wirecord.schema.Versions;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -30,8 +33,15 @@ final class Deployment {
     private final Releases releases;
     private final Random random;
     private final EvolutionCounts counts;
+    private final Path folder;
+    private final Map<Integer, RewriterChecks> tools = new HashMap<>();
 
-    Deployment(Releases releases, Random random, EvolutionCounts counts) {
+    // Separate, so that the values of a seed do not depend on what the tools are asked.
+    private final Random toolRandom;
+
+    Deployment(Releases releases, Random random, EvolutionCounts counts, Path folder) {
+        this.folder = folder;
+        this.toolRandom = new Random(releases.toString().hashCode());
         this.releases = releases;
         this.random = random;
         this.counts = counts;
@@ -73,6 +83,9 @@ final class Deployment {
     /** Lets {@code forwarder} read a value and write it again, both with the range and with each other single version. */
     private void forward(Held original, Sent sent, Generation forwarder, Versions range) {
         Optional<Held> received = read(sent, forwarder, false);
+        if (received.isPresent()) {
+            rewriteWithTools(sent, forwarder, range);
+        }
         // The model has no tag that holds its default, so it cannot follow one through a rewrite.
         if (received.isEmpty() || sent.leavesDefaultStruct()) {
             return;
@@ -95,6 +108,16 @@ final class Deployment {
                 .filter(version -> version != sent.version())
                 .forEach(version ->
                         write(held, version).ifPresent(rewritten -> readRewritten(rewritten, next, sent.version())));
+    }
+
+    /** Lets the tools take the place of {@code forwarder}, with its open range or with a ceiling. */
+    private void rewriteWithTools(Sent sent, Generation forwarder, Versions open) {
+        int highest = forwarder.codec().versions().highest();
+        // Unlike the tools, the serde rejects an open range that starts at a draft.
+        boolean isOpen = open.lowest() <= forwarder.declaration().highestStable() && toolRandom.nextBoolean();
+        Versions range = isOpen ? open : Versions.range(open.lowest(), toolRandom.nextInt(open.lowest(), highest + 1));
+        tools.computeIfAbsent(forwarder.number(), unused -> new RewriterChecks(forwarder, folder, counts))
+                .check(sent.hex(), range, toolRandom, sent.trace() + "\n" + forwarder + " exports its schema");
     }
 
     /** Returns whether only a dropped ignorable value kept the writer from choosing a lower version. */

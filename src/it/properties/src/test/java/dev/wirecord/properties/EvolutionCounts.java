@@ -32,7 +32,11 @@ final class EvolutionCounts {
         EXPECTED_ERROR,
         KEPT_BYTES,
         /** A value arrived through a program that did not know one of its tags, cases or codes. */
-        FORWARDED_UNKNOWN_CONTENT
+        FORWARDED_UNKNOWN_CONTENT,
+        /** The tools agreed with the serde on a value without unknown tags. */
+        REWRITTEN,
+        REWRITTEN_WITH_UNKNOWN_TAGS,
+        REWRITTEN_BY_COMMAND
     }
 
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
@@ -72,6 +76,9 @@ final class EvolutionCounts {
         assertTrue(of(Outcome.ARRIVED) > 2 * of(Outcome.EXPECTED_ERROR), "too few values arrived: " + this);
         assertTrue(of(Outcome.KEPT_BYTES) > of(Outcome.ARRIVED) / 10, "too few byte comparisons: " + this);
         assertTrue(of(Outcome.FORWARDED_UNKNOWN_CONTENT) > 0, "no unknown content was forwarded: " + this);
+        assertTrue(of(Outcome.REWRITTEN) > of(Outcome.ARRIVED) / 10, "the tools rewrote too few values: " + this);
+        assertTrue(of(Outcome.REWRITTEN_WITH_UNKNOWN_TAGS) > 0, "the tools rewrote no unknown tag: " + this);
+        assertTrue(of(Outcome.REWRITTEN_BY_COMMAND) > 0, "the command rewrote no value: " + this);
         assertTrue(of(Outcome.CHANGED_DRAFT) > 0, "no draft was changed: " + this);
     }
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every edit that the wire lock accepts is safe to deploy: a value arrives with its meaning or fails with a documented
- * error, and with a version range an unchanged value keeps its bytes.
+ * error, and with a version range an unchanged value keeps its bytes. The tools that have only a generation's schema write
+ * the bytes of its serde.
  */
 @Tag("slow")
 class EvolutionTest {
@@ -202,7 +203,7 @@ class EvolutionTest {
             if (result.hasNote("LockDraftChanged")) {
                 counts.add(Outcome.CHANGED_DRAFT);
             }
-            new Deployment(releases, each.random(), counts).check();
+            new Deployment(releases, each.random(), counts, folder).check();
             Generation latest = releases.latest();
             if (!latest.declaration().isDraft()) {
                 new VersionChoiceChecks<>(latest.codec(), latest.declaration(), latest.objects()).check(each.random());
