@@ -46,6 +46,26 @@ final class CodeLockCheck {
         return isKept;
     }
 
+    /** Checks the constant that a retired field with a position writes, and returns whether it still has its code. */
+    boolean checkWrittenDefault() {
+        LockedField field = site.pair().now();
+        if (!field.facts().retired() || field.positional().isNone()) {
+            return true;
+        }
+        String written = field.defaultText().isEmpty() ? "0" : field.defaultText();
+        for (Map.Entry<Integer, String> entry : locked.codes().entrySet()) {
+            int code = entry.getKey();
+            String name = entry.getValue();
+            boolean hasMoved = !written.equals(Integer.toString(code))
+                    && now.codes().entrySet().stream()
+                            .anyMatch(each -> written.equals(each.getKey().toString()) && name.equals(each.getValue()));
+            if (hasMoved) {
+                return checkCode(code, name, Integer.parseInt(written));
+            }
+        }
+        return true;
+    }
+
     /** Checks a locked code, whose constant now has the code {@code current}, and returns whether it is accepted. */
     private boolean checkCode(int code, String name, int current) {
         String successor =

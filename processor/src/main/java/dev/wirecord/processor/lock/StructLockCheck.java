@@ -139,8 +139,12 @@ final class StructLockCheck {
             report(site, "absent value", locked.absent(), now.absent().isEmpty() ? "none" : now.absent());
             return false;
         }
-        // A retired field is never read or written, so it must not freeze an enum that other fields use.
-        return site.retired() || locked.kind() != now.kind() || new CodeLockCheck(comparison, site).check();
+        if (locked.kind() != now.kind()) {
+            return true;
+        }
+        // A retired field writes at most its default, so it must not freeze an enum that other fields use.
+        CodeLockCheck codes = new CodeLockCheck(comparison, site);
+        return site.retired() ? codes.checkWrittenDefault() : codes.check();
     }
 
     private void compareAttributes(FieldSite site) {

@@ -72,6 +72,19 @@ class RetiredPositionsTest extends OrderFixture {
     }
 
     @Test
+    void theConstantThatIsWrittenKeepsItsCode() throws Exception {
+        String retired = retired("@(after = 'id', defaultValue = 'B') S fax");
+        release(order("0", "byte id, @(defaultValue = 'B') S fax", "enum S { #1 A, #2 B }"));
+        release(order("0", "byte id", "enum S { #1 A, #2 B }" + retired), RETIRED);
+
+        assertRejected(
+                "is locked with code 2, but has code 1",
+                clean(),
+                order("0", "byte id", "enum S { #2 A, #1 B }" + retired));
+        release(order("0", "byte id", "enum S { #2 B, #3 C }" + retired));
+    }
+
+    @Test
     void followsTheVersionsOfEachRetiredField() throws Exception {
         String attributes = "DATA, versions = \"0-2\", flexible = \"2+\"";
         String fields = """
