@@ -1,6 +1,5 @@
 package dev.wirecord.json.internal;
 
-import dev.wirecord.io.Input;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.logical.ValidValues;
@@ -8,9 +7,8 @@ import dev.wirecord.schema.FieldSchema;
 import java.util.Set;
 
 /** An enum that is encoded by the names of its constants. */
-final class EnumNameForm extends ScalarForm {
+final class EnumNameForm extends CheckedStringForm {
 
-    private final StringForm string;
     private final Set<String> names;
     private final Set<String> lookup;
     private final boolean isClosed;
@@ -18,9 +16,8 @@ final class EnumNameForm extends ScalarForm {
     private final boolean isOpen;
 
     EnumNameForm(StringForm string, FieldSchema field) {
-        super(string.type);
+        super(string);
         LogicalType enumType = LogicalType.of(field);
-        this.string = string;
         this.names = enumType.names();
         this.lookup = Set.copyOf(names);
         this.isClosed = ValidValues.isClosedEnum(field);
@@ -46,16 +43,6 @@ final class EnumNameForm extends ScalarForm {
         } else {
             string.decode(bytes);
         }
-    }
-
-    @Override
-    Object get(Input in) {
-        return string.get(in);
-    }
-
-    @Override
-    void put(BodyBuffer out, Object value) {
-        string.put(out, value);
     }
 
     @Override

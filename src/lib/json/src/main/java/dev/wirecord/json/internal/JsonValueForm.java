@@ -1,18 +1,15 @@
 package dev.wirecord.json.internal;
 
-import dev.wirecord.io.Input;
 import dev.wirecord.logical.LogicalType.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** An {@code AsJson} value as a string that contains its JSON. Input is normalized to the bytes that a codec writes. */
-final class JsonValueForm extends ScalarForm {
+final class JsonValueForm extends CheckedStringForm {
 
-    private final StringForm string;
     private final Kind kind;
 
     JsonValueForm(StringForm string, Kind kind) {
-        super(string.type);
-        this.string = string;
+        super(string);
         this.kind = kind;
     }
 
@@ -30,21 +27,6 @@ final class JsonValueForm extends ScalarForm {
         } catch (IllegalArgumentException e) {
             throw Mismatch.of("the string " + JsonWords.quote(text), expected() + ": " + e.getMessage());
         }
-    }
-
-    @Override
-    void decode(Decoding bytes) {
-        string.decode(bytes);
-    }
-
-    @Override
-    Object get(Input in) {
-        return string.get(in);
-    }
-
-    @Override
-    void put(BodyBuffer out, Object value) {
-        string.put(out, value);
     }
 
     @Override

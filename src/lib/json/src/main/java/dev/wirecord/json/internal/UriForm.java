@@ -1,6 +1,5 @@
 package dev.wirecord.json.internal;
 
-import dev.wirecord.io.Input;
 import dev.wirecord.schema.ScalarType;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,15 +8,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A string that is a URI. A stored value is validated, because no consumer could decode an invalid one. */
-final class UriForm extends ScalarForm {
+final class UriForm extends CheckedStringForm {
 
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
-    private final StringForm string;
-
     UriForm(boolean isCompact) {
-        super(ScalarType.STRING);
-        this.string = new StringForm(ScalarType.STRING, isCompact);
+        super(new StringForm(ScalarType.STRING, isCompact));
     }
 
     @Override
@@ -55,16 +51,6 @@ final class UriForm extends ScalarForm {
     // A URI contains no spaces.
     private static String part(@Nullable String text) {
         return text == null ? " " : " =" + text;
-    }
-
-    @Override
-    Object get(Input in) {
-        return string.get(in);
-    }
-
-    @Override
-    void put(BodyBuffer out, Object value) {
-        string.put(out, value);
     }
 
     @Override
