@@ -22,12 +22,10 @@ public final class BodyDecoder {
 
     private final MessageForms forms;
     private final JsonStyle style;
-    private final boolean carriesVersion;
 
     public BodyDecoder(MessageForms forms, JsonStyle style) {
         this.forms = forms;
         this.style = style;
-        this.carriesVersion = WriteRanges.carriesVersion(forms.schema());
     }
 
     /**
@@ -60,7 +58,10 @@ public final class BodyDecoder {
             onDroppedTags.run();
             return json;
         }
-        return carriesVersion && version > forms.schema().versions().lowest() ? withVersion(json, version) : json;
+        MessageSchema schema = forms.schema();
+        boolean needsVersion = WriteRanges.carriesVersion(schema)
+                && version > schema.versions().lowest();
+        return needsVersion ? withVersion(json, version) : json;
     }
 
     /** Converts as {@link #decodeStored(byte[])} does, but always starts the JSON with the version. */
