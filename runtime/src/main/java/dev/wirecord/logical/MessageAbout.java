@@ -33,7 +33,7 @@ public final class MessageAbout {
         return message.about().endsWith(EVENT);
     }
 
-    /** Returns the draft version, or {@link Versions#NONE}; empty if the text does not say, as in earlier releases. */
+    /** Returns the draft version, or {@link Versions#NONE}; empty if the text has no marker, as in earlier releases. */
     public static Optional<Versions> draft(String about) {
         String text = about.endsWith(EVENT) ? withoutLastMarker(about) : about;
         return draftAtEnd(text);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a field's Java declaration says besides its type. These are attributes of the field's {@link Marker}, which the
+ * The facts of a field's Java declaration besides its type. These are attributes of the field's {@link Marker}, which the
  * parsers of earlier releases ignore.
  *
  * @param isRetired whether the record has no component for the field, so that codecs never write a value for it

@@ -72,7 +72,7 @@ public final class ModelFactory {
                 : Versions.NONE;
     }
 
-    /** Returns what the schema says about a draft. Tools need that only where they choose a version for stored values. */
+    /** Returns the draft for the marker, or empty for no marker. Tools need one only where they choose a version for stored values. */
     private static Optional<Versions> statedDraft(MessageDeclaration message, Versions versions, Versions draft) {
         if (message.isImported()) {
             return MessageAbout.draft(message.body().about());

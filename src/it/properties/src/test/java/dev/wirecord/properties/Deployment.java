@@ -33,14 +33,14 @@ final class Deployment {
     private final Releases releases;
     private final Random random;
     private final EvolutionCounts counts;
-    private final Path folder;
+    private final Path tempDirectory;
     private final Map<Integer, RewriterChecks> tools = new HashMap<>();
 
     // Separate, so that the values of a seed do not depend on what the tools are asked.
     private final Random toolRandom;
 
-    Deployment(Releases releases, Random random, EvolutionCounts counts, Path folder) {
-        this.folder = folder;
+    Deployment(Releases releases, Random random, EvolutionCounts counts, Path tempDirectory) {
+        this.tempDirectory = tempDirectory;
         this.toolRandom = new Random(releases.toString().hashCode());
         this.releases = releases;
         this.random = random;
@@ -116,7 +116,7 @@ final class Deployment {
         // Unlike the tools, the serde rejects an open range that starts at a draft.
         boolean isOpen = open.lowest() <= forwarder.declaration().highestStable() && toolRandom.nextBoolean();
         Versions range = isOpen ? open : Versions.range(open.lowest(), toolRandom.nextInt(open.lowest(), highest + 1));
-        tools.computeIfAbsent(forwarder.number(), unused -> new RewriterChecks(forwarder, folder, counts))
+        tools.computeIfAbsent(forwarder.number(), unused -> new RewriterChecks(forwarder, tempDirectory, counts))
                 .check(sent.hex(), range, toolRandom, sent.trace() + "\n" + forwarder + " exports its schema");
     }
 

@@ -29,12 +29,12 @@ final class RewriterChecks {
     private final boolean hasErrorCodes;
     private final EvolutionCounts counts;
 
-    RewriterChecks(Generation generation, Path folder, EvolutionCounts counts) {
+    RewriterChecks(Generation generation, Path tempDirectory, EvolutionCounts counts) {
         this.codec = generation.codec();
         this.json = SchemaJson.of(codec.schema()).withReadableValues();
         this.counts = counts;
         this.hasErrorCodes = SchemaPrinter.print(codec.schema()).contains("[wirecord: error-code");
-        Path file = export(folder);
+        Path file = export(tempDirectory);
         tools.put("SchemaJson", Rewriter.schemaJson(file));
         tools.put("Connect", Rewriter.connect(file, Map.of()));
         tools.put(
@@ -43,9 +43,9 @@ final class RewriterChecks {
         this.command = Rewriter.command(file);
     }
 
-    private Path export(Path folder) {
+    private Path export(Path tempDirectory) {
         try {
-            Path directory = Files.createTempDirectory(folder, "schemas");
+            Path directory = Files.createTempDirectory(tempDirectory, "schemas");
             return Files.writeString(directory.resolve("message.json"), SchemaPrinter.print(codec.schema()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

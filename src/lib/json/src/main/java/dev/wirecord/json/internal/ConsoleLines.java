@@ -16,7 +16,7 @@ public final class ConsoleLines {
     /** The member with the bytes of a value that has no other form. */
     public static final String BASE64 = "_base64";
 
-    /** The member that says why a value is unreadable. */
+    /** The member with the reason why a value is unreadable. */
     public static final String ERROR = "_error";
 
     /** The member with the fields of a well-formed but invalid value. */

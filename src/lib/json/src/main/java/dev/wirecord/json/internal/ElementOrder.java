@@ -40,7 +40,7 @@ final class ElementOrder {
         return new ElementOrder(key, key, JsonStyle.WIRE, "key");
     }
 
-    /** Returns the order of a set; {@code dropsTags} says that codecs skip the unknown tagged fields of its elements. */
+    /** Returns the order of a set; {@code dropsTags} is whether codecs skip the unknown tagged fields of its elements. */
     static ElementOrder ofElements(Form element, boolean dropsTags) {
         return element instanceof ScalarForm scalar
                 ? new ElementOrder(scalar, null, JsonStyle.WIRE, "element")
