@@ -4,109 +4,127 @@ import dev.wirecord.record.Compression;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
-import dev.wirecord.record.RecordCursor;
+import dev.wirecord.record.RecordHeader;
 import dev.wirecord.record.Records;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** The same batch, built and read by either side. Reading sums up offsets, times and sizes of the values. */
+/** Builds and reads the same batch with either library. Each record has a key, a JSON value and two headers. */
 final class BatchSides {
 
-    static final long TIME = 1_700_000_000_000L;
-
+    private static final long TIME = 1_700_000_000_000L;
     private static final int RECORDS = 1_000;
+    private static final List<String> EVENTS = List.of("view", "search", "purchase", "login");
+    private static final List<String> COUNTRIES = List.of("de", "fr", "it", "us", "jp");
 
-    private final byte[][] values;
-    private final ByteBuffer room;
+    private final byte[][] keys = new byte[RECORDS][];
+    private final byte[][] values = new byte[RECORDS][];
+    private final List<List<RecordHeader>> headers = new ArrayList<>();
+    private final Header[][] kafkaHeaders = new Header[RECORDS][];
+    private final RecordBatchBuilder builder = new RecordBatchBuilder();
+    private final ByteBuffer buffer = ByteBuffer.allocate(400 * RECORDS);
     private final Compression ours;
     private final org.apache.kafka.common.compress.Compression kafka;
 
-    BatchSides(String compression, Payload payload) {
+    BatchSides(String compression) {
         ours = Compression.valueOf(compression);
         kafka = org.apache.kafka.common.compress.Compression.of(CompressionType.valueOf(compression))
                 .build();
-        values = payload.values(RECORDS);
-        room = ByteBuffer.allocate(2 * RECORDS * values[0].length);
+        Random random = new Random(1);
+        for (int i = 0; i < RECORDS; i++) {
+            String event = EVENTS.get(random.nextInt(EVENTS.size()));
+            byte[] traceId = ascii(HexFormat.of().toHexDigits(random.nextLong()));
+            keys[i] = ascii("user-" + random.nextInt(100_000));
+            values[i] = value(random, event);
+            headers.add(List.of(RecordHeader.of("trace-id", traceId), RecordHeader.of("type", event)));
+            kafkaHeaders[i] = new Header[] {kafkaHeader("trace-id", traceId), kafkaHeader("type", ascii(event))};
+        }
     }
 
-    byte[][] values() {
-        return values;
+    private static byte[] value(Random random, String event) {
+        return ascii(String.format(
+                Locale.ROOT,
+                "{\"id\":%06d,\"user\":\"user-%04d\",\"event\":\"%-8s\",\"path\":\"/products/%03d\",\"ms\":%05d,\"country\":\"%s\"}",
+                random.nextInt(1_000_000),
+                random.nextInt(1_000),
+                event,
+                random.nextInt(300),
+                random.nextInt(20_000),
+                COUNTRIES.get(random.nextInt(COUNTRIES.size()))));
     }
 
-    /** Builds it where it is, as kafka-clients does. */
-    Records buildOurs(RecordBatchBuilder builder) {
+    private static Header kafkaHeader(String key, byte[] value) {
+        return new org.apache.kafka.common.header.internals.RecordHeader(key, value);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Builds the batch in a reused buffer, as {@link #buildKafka} does. */
+    Records buildOurs() {
         builder.compression(ours);
-        for (int i = 0; i < values.length; i++) {
-            builder.append(TIME + i, null, values[i]);
+        for (int i = 0; i < RECORDS; i++) {
+            builder.append(TIME + i, keys[i], values[i], headers.get(i));
         }
         return builder.buildView();
     }
 
-    byte[] bytesOfOurs(RecordBatchBuilder builder) {
-        Records records = buildOurs(builder);
-        byte[] bytes = new byte[records.sizeInBytes()];
-        records.buffer().get(bytes);
+    MemoryRecords buildKafka() {
+        buffer.clear();
+        MemoryRecordsBuilder batch = MemoryRecords.builder(buffer, kafka, TimestampType.CREATE_TIME, 0L);
+        for (int i = 0; i < RECORDS; i++) {
+            batch.append(TIME + i, keys[i], values[i], kafkaHeaders[i]);
+        }
+        return batch.build();
+    }
+
+    static byte[] bytes(ByteBuffer batch) {
+        byte[] bytes = new byte[batch.remaining()];
+        batch.get(bytes);
         return bytes;
     }
 
-    int appendKafka() {
-        room.clear();
-        MemoryRecordsBuilder builder = MemoryRecords.builder(room, kafka, TimestampType.CREATE_TIME, 0L);
-        for (int i = 0; i < values.length; i++) {
-            builder.append(TIME + i, null, values[i]);
-        }
-        return builder.build().sizeInBytes();
-    }
-
-    byte[] buildKafka() {
-        int size = appendKafka();
-        return Arrays.copyOf(room.array(), size);
-    }
-
-    static long readOurs(byte[] bytes) {
-        long sum = 0;
-        for (RecordBatch batch : Records.of(bytes)) {
-            RecordCursor cursor = batch.cursor();
-            while (cursor.next()) {
-                sum += cursor.offset() + cursor.valueLength() + cursor.timestamp();
-            }
-        }
-        return sum;
-    }
-
-    /** Makes an object of every record, also where the JIT could do without. */
-    static long objectsOfOurs(byte[] bytes, Blackhole objects) {
+    /** Passes on the key, the value and the headers of each record, and returns a checksum of the rest. */
+    static long readOurs(byte[] bytes, Blackhole sink) {
         long sum = 0;
         for (RecordBatch batch : Records.of(bytes)) {
             for (Record record : batch) {
-                objects.consume(record);
-                sum += record.offset() + record.valueLength() + record.timestamp();
+                sink.consume(record.key());
+                sink.consume(record.value());
+                for (RecordHeader header : record.headers()) {
+                    sink.consume(header.value());
+                    sum += header.key().length();
+                }
+                sum += record.offset() + record.timestamp();
             }
         }
         return sum;
     }
 
-    static long readKafka(byte[] bytes) {
+    /** Reads as {@link #readOurs} does. */
+    static long readKafka(byte[] bytes, Blackhole sink) {
         long sum = 0;
         for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
             for (var record : batch) {
-                sum += record.offset() + record.valueSize() + record.timestamp();
-            }
-        }
-        return sum;
-    }
-
-    static long objectsOfKafka(byte[] bytes, Blackhole objects) {
-        long sum = 0;
-        for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
-            for (var record : batch) {
-                objects.consume(record);
-                sum += record.offset() + record.valueSize() + record.timestamp();
+                sink.consume(record.key());
+                sink.consume(record.value());
+                for (Header header : record.headers()) {
+                    sink.consume(header.value());
+                    sum += header.key().length();
+                }
+                sum += record.offset() + record.timestamp();
             }
         }
         return sum;

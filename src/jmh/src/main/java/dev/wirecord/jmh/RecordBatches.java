@@ -1,89 +1,60 @@
 package dev.wirecord.jmh;
 
-import dev.wirecord.jmh.limit.RecordBatchLimit;
-import dev.wirecord.jmh.limit.RecordLimit;
-import dev.wirecord.record.RecordBatchBuilder;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** An uncompressed batch of 1,000 records of 100 bytes: built with its checksum, and read. */
+/** Builds a batch of 1,000 records with its checksum, and reads it. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RecordBatches {
 
-    private final BatchSides sides = new BatchSides("NONE", Payload.LETTERS);
-    private final RecordBatchLimit limit = new RecordBatchLimit();
-    private final RecordBatchBuilder builder = new RecordBatchBuilder();
+    @Param({"NONE", "GZIP", "SNAPPY", "LZ4", "ZSTD"})
+    public String compression;
+
+    private BatchSides sides;
     private byte[] batch;
 
-    /** Builds the batch three times and compares. */
+    /** Verifies that each library reads the batch of the other, and that the uncompressed bytes are equal. */
     @Setup
-    public void setUp(Blackhole objects) {
-        batch = sides.bytesOfOurs(builder);
-        byte[] kafka = sides.buildKafka();
-        byte[] byHand = Arrays.copyOf(limit.bytes(), limit.build(BatchSides.TIME, sides.values()));
-        if (!Arrays.equals(batch, kafka) || !Arrays.equals(batch, byHand)) {
-            throw new IllegalStateException("the three batches differ");
+    public void setUp(Blackhole sink) {
+        sides = new BatchSides(compression);
+        byte[] ours = BatchSides.bytes(sides.buildOurs().buffer());
+        batch = BatchSides.bytes(sides.buildKafka().buffer());
+        if (compression.equals("NONE") && !Arrays.equals(ours, batch)) {
+            throw new IllegalStateException("the two batches differ");
         }
-        long sum = RecordLimit.read(batch);
-        if (sum != BatchSides.readKafka(batch)
-                || sum != BatchSides.readOurs(batch)
-                || sum != BatchSides.objectsOfOurs(batch, objects)) {
-            throw new IllegalStateException("the three readers differ");
+        if (BatchSides.readKafka(ours, sink) != BatchSides.readOurs(batch, sink)) {
+            throw new IllegalStateException("the two readers differ");
         }
     }
 
     @Benchmark
     public int buildOurs() {
-        return sides.buildOurs(builder).sizeInBytes();
+        return sides.buildOurs().sizeInBytes();
     }
 
     @Benchmark
     public int buildKafka() {
-        return sides.appendKafka();
+        return sides.buildKafka().sizeInBytes();
     }
 
     @Benchmark
-    public int buildLimit() {
-        return limit.build(BatchSides.TIME, sides.values());
+    public long readOurs(Blackhole sink) {
+        return BatchSides.readOurs(batch, sink);
     }
 
     @Benchmark
-    public long readOurs() {
-        return BatchSides.readOurs(batch);
-    }
-
-    @Benchmark
-    public long readKafka() {
-        return BatchSides.readKafka(batch);
-    }
-
-    @Benchmark
-    public long readLimit() {
-        return RecordLimit.read(batch);
-    }
-
-    @Benchmark
-    public long objectsOurs(Blackhole objects) {
-        return BatchSides.objectsOfOurs(batch, objects);
-    }
-
-    @Benchmark
-    public long objectsKafka(Blackhole objects) {
-        return BatchSides.objectsOfKafka(batch, objects);
-    }
-
-    @Benchmark
-    public long objectsLimit(Blackhole objects) {
-        return RecordLimit.read(batch, objects);
+    public long readKafka(Blackhole sink) {
+        return BatchSides.readKafka(batch, sink);
     }
 }

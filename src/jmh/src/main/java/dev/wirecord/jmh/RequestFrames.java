@@ -6,15 +6,12 @@ import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.io.ByteWriter;
 import dev.wirecord.jmh.limit.GatheredProduce;
 import dev.wirecord.jmh.message.Draw;
-import dev.wirecord.jmh.message.GroupMessages;
 import dev.wirecord.jmh.message.PayloadMessages;
-import dev.wirecord.kafka.AddOffsetsToTxnRequest;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.kafka.ProduceRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -30,7 +27,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Whole frames, ready for a socket: a Produce request whose records are not copied, and a tiny request. */
+/** Writes a Produce request without copying its records, as the buffers that a socket needs. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -45,12 +42,9 @@ public class RequestFrames {
 
     private final Frames frames = new Frames(CodecRegistry.of(new KafkaCodecs()));
     private final ByteWriter gathering = ByteWriter.gathering();
-    private final ByteWriter copying = new ByteWriter();
     private final GatheredProduce limit = new GatheredProduce(new byte[1 << 16], 100);
     private final ProduceRequest[] produce = new ProduceRequest[SLOTS];
     private final ProduceRequestData[] kafkaProduce = new ProduceRequestData[SLOTS];
-    private final AddOffsetsToTxnRequest[] tiny = new AddOffsetsToTxnRequest[SLOTS];
-    private final AddOffsetsToTxnRequestData[] kafkaTiny = new AddOffsetsToTxnRequestData[SLOTS];
     private int at;
 
     /** Makes the profile and the messages, and compares the frames. */
@@ -59,15 +53,10 @@ public class RequestFrames {
         Profile.make(profile);
         Subject<ProduceRequest> produces =
                 Subject.of(ProduceRequest.class, 9, PayloadMessages::produce, ProduceRequestData::new, null);
-        Subject<AddOffsetsToTxnRequest> tinies = Subject.of(
-                AddOffsetsToTxnRequest.class, 4, GroupMessages::addOffsetsToTxn, AddOffsetsToTxnRequestData::new, null);
         for (int i = 0; i < SLOTS; i++) {
             byte[] body = produces.codec().encode(produces.messages().apply(Draw.ascii(i)));
             produce[i] = produces.codec().decode(body);
             kafkaProduce[i] = new ProduceRequestData(new ByteBufferAccessor(ByteBuffer.wrap(body)), (short) 9);
-            byte[] small = tinies.codec().encode(tinies.messages().apply(Draw.ascii(i)));
-            tiny[i] = tinies.codec().decode(small);
-            kafkaTiny[i] = new AddOffsetsToTxnRequestData(new ByteBufferAccessor(ByteBuffer.wrap(small)), (short) 4);
         }
         for (int i = 0; i < SLOTS; i++) {
             requireSameFrames(i);
@@ -81,11 +70,6 @@ public class RequestFrames {
         require(expected, Channel.joined(gatherOurs()));
         at = slot;
         require(expected, Channel.joined(gatherLimit()));
-        at = slot;
-        expected = Channel.bytes(tinyKafka());
-        at = slot;
-        tinyOurs();
-        require(expected, copying.toByteArray());
     }
 
     private static void require(byte[] expected, byte[] actual) {
@@ -101,7 +85,8 @@ public class RequestFrames {
 
     @Benchmark
     public ByteBuffer[] gatherOurs() {
-        referOurs();
+        gathering.clear();
+        frames.writeRequest(gathering, new RequestHeader(0, 9, 7, CLIENT), produce[next()]);
         return gathering.toByteBuffers();
     }
 
@@ -114,38 +99,5 @@ public class RequestFrames {
     @Benchmark
     public ByteBuffer[] gatherLimit() {
         return limit.gather(9, 7, CLIENT, produce[next()]);
-    }
-
-    /** The frame with its records referred to, before anybody asks for it as buffers. */
-    @Benchmark
-    public int referOurs() {
-        gathering.clear();
-        frames.writeRequest(gathering, new RequestHeader(0, 9, 7, CLIENT), produce[next()]);
-        return gathering.position();
-    }
-
-    @Benchmark
-    public int referLimit() {
-        return limit.refer(9, 7, CLIENT, produce[next()]);
-    }
-
-    /** The same as {@link #gatherKafka}, which makes its buffers while it writes. */
-    @Benchmark
-    public Send referKafka() {
-        return gatherKafka();
-    }
-
-    @Benchmark
-    public int tinyOurs() {
-        copying.clear();
-        frames.writeRequest(copying, new RequestHeader(25, 4, 7, CLIENT), tiny[next()]);
-        return copying.position();
-    }
-
-    @Benchmark
-    public Send tinyKafka() {
-        var header =
-                new org.apache.kafka.common.requests.RequestHeader(ApiKeys.ADD_OFFSETS_TO_TXN, (short) 4, CLIENT, 7);
-        return SendBuilder.buildRequestSend(header, kafkaTiny[next()]);
     }
 }

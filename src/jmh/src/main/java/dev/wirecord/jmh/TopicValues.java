@@ -56,7 +56,6 @@ public class TopicValues {
     static Function<Shape, Format<?>> library(String side) {
         return switch (side) {
             case "Ours" -> WirecordFormats.SERDE::of;
-            case "Bare" -> WirecordFormats.BARE::of;
             case "Rebuilt" -> WirecordFormats.REBUILT::of;
             case "Protobuf" -> ProtobufFormats::of;
             case "Avro" -> AvroFormats::of;
@@ -98,11 +97,6 @@ public class TopicValues {
 
     @Benchmark
     public Object deserializeOurs() {
-        return format.deserialize();
-    }
-
-    @Benchmark
-    public Object deserializeBare() {
         return format.deserialize();
     }
 

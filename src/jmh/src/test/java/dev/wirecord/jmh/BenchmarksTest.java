@@ -27,8 +27,6 @@ class BenchmarksTest {
                 .warmupIterations(0)
                 .measurementIterations(1)
                 .param("profile", "1")
-                .param("elements", "10", "100")
-                .param("together", "100")
                 .verbosity(VerboseMode.SILENT)
                 .shouldFailOnError(true)
                 .build();
@@ -42,7 +40,6 @@ class BenchmarksTest {
         }
         assertTrue(table.indexOf("| TopicValues CLICK serialize |") > table.indexOf("protobuf/ours"), table);
         assertTrue(table.indexOf("| LargeValues serialize |") > table.indexOf("ours/baseline"), table);
-        assertTrue(table.contains("Geometric mean of fory/ours over 12 rows"), table);
         assertEquals(0, table.lines().filter(line -> line.contains("NaN")).count(), table);
     }
 }

@@ -29,20 +29,13 @@ public final class GatheredProduce {
         this.places = new int[mostPartitions];
     }
 
-    /** Writes the frame, refers to its records, and returns its size. */
-    public int refer(int version, int correlationId, String clientId, ProduceRequest message) {
+    /** The frame. */
+    public ByteBuffer[] gather(int version, int correlationId, String clientId, ProduceRequest message) {
         count = 0;
         referenced = 0;
         header(version, correlationId, clientId);
         body(message);
-        int size = at + referenced;
-        Put.int32(out, 0, size - SIZE_PREFIX);
-        return size;
-    }
-
-    /** The frame. */
-    public ByteBuffer[] gather(int version, int correlationId, String clientId, ProduceRequest message) {
-        refer(version, correlationId, clientId, message);
+        Put.int32(out, 0, at + referenced - SIZE_PREFIX);
         ByteBuffer[] parts = new ByteBuffer[2 * count + 1];
         int from = 0;
         for (int i = 0; i < count; i++) {

@@ -2,7 +2,6 @@ package dev.wirecord.jmh.report;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +21,8 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Benchmarks that are compared with each other: an operation of every side, and of every size or version where it has
- * some. Each has a fork, and the forks take turns, so that whatever else the machine does meets all of them.
+ * Benchmarks that are compared with each other: an operation of every side. Each has a fork,
+ * and the forks take turns, so that whatever else the machine does meets all of them.
  *
  * @param operation the benchmarks' name without the side
  * @param benchmarks each with what it needs to be the only one
@@ -31,10 +30,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 record Comparison(String operation, List<Options> benchmarks) {
 
     private static final Pattern SIDE =
-            Pattern.compile("(Kafka|Ours|Limit|Protobuf|Avro|Fory|Sbe|Bare|Rebuilt|Typed|Baseline)$");
-
-    /** Parameters whose values are compared. Those of the others are rows of their own. */
-    private static final List<String> COMPARED = List.of("versions", "elements");
+            Pattern.compile("(Kafka|Ours|Limit|Protobuf|Avro|Fory|Sbe|Rebuilt|Typed|Baseline)$");
 
     /** All comparisons that {@code options} include. */
     static List<Comparison> of(Options options) {
@@ -45,26 +41,13 @@ record Comparison(String operation, List<Options> benchmarks) {
                         options.getIncludes(),
                         options.getExcludes())) {
             String operation = SIDE.matcher(benchmark.getUsername()).replaceFirst("");
-            benchmarks.computeIfAbsent(operation, key -> new ArrayList<>()).addAll(variants(benchmark, options));
+            benchmarks
+                    .computeIfAbsent(operation, key -> new ArrayList<>())
+                    .add(only(benchmark, options).build());
         }
         return benchmarks.entrySet().stream()
                 .map(entry -> new Comparison(entry.getKey(), entry.getValue()))
                 .toList();
-    }
-
-    private static List<Options> variants(BenchmarkListEntry benchmark, Options options) {
-        Map<String, String[]> parameters = benchmark.getParams().orElse(Map.of());
-        for (String compared : COMPARED) {
-            if (parameters.containsKey(compared)) {
-                Collection<String> values =
-                        options.getParameter(compared).orElse(Arrays.asList(parameters.get(compared)));
-                return values.stream()
-                        .map(value ->
-                                only(benchmark, options).param(compared, value).build())
-                        .toList();
-            }
-        }
-        return List.of(only(benchmark, options).build());
     }
 
     /** JMH runs whatever one of the patterns includes, so that only leaving out can choose one. */

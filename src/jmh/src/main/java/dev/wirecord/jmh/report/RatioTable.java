@@ -1,12 +1,10 @@
 package dev.wirecord.jmh.report;
 
-import dev.wirecord.jmh.value.Shape;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,10 +26,7 @@ public final class RatioTable {
 
     private static final String ALLOCATED = "gc.alloc.rate.norm";
 
-    private static final Set<String> SAME_FOR_ALL = Set.of("profile", "together");
-
-    private static final Set<Side> PEERS =
-            Set.of(Side.PROTOBUF, Side.AVRO, Side.FORY, Side.SBE, Side.BARE, Side.REBUILT);
+    private static final Set<Side> PEERS = Set.of(Side.PROTOBUF, Side.AVRO, Side.FORY, Side.SBE, Side.REBUILT);
 
     private enum Side {
         KAFKA("Kafka"),
@@ -41,8 +36,6 @@ public final class RatioTable {
         AVRO("Avro"),
         FORY("Fory"),
         SBE("Sbe"),
-        /** The codec without the deserializer around it. */
-        BARE("Bare"),
         /** Ours including the construction of the record, as the baseline for libraries that build their own objects. */
         REBUILT("Rebuilt"),
         /** Another library, or ours on a smaller input, where both sides report their time per unit of input. */
@@ -58,9 +51,6 @@ public final class RatioTable {
     }
 
     private final Map<String, Map<Side, List<BenchmarkResult>>> rows = new LinkedHashMap<>();
-
-    /** The rows in the geometric mean of fory/ours. Fory does not transcode to UTF-8, so other text is not comparable. */
-    private final Set<String> asciiRows = new HashSet<>();
 
     /** The JDK of the forks, which differs from this JVM's with {@code -jvm}. */
     private String jdk = "";
@@ -83,10 +73,6 @@ public final class RatioTable {
                 rows.computeIfAbsent(row, key -> new EnumMap<>(Side.class))
                         .computeIfAbsent(side, key -> new ArrayList<>())
                         .addAll(result.getBenchmarkResults());
-                if (side == Side.FORY
-                        && Shape.valueOf(result.getParams().getParam("shape")).isAscii()) {
-                    asciiRows.add(row);
-                }
             }
         }
     }
@@ -96,7 +82,7 @@ public final class RatioTable {
         String[] path = params.getBenchmark().split("\\.");
         StringBuilder label = new StringBuilder(path[path.length - 2]);
         for (String key : params.getParamsKeys()) {
-            if (!SAME_FOR_ALL.contains(key)) {
+            if (!key.equals("profile")) {
                 label.append(' ').append(params.getParam(key));
             }
         }
@@ -129,24 +115,11 @@ public final class RatioTable {
                 besideKafka);
         appendTable(
                 text,
-                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours/bare | ours B | protobuf B | avro B | fory B | sbe B |",
+                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours B | protobuf B | avro B | fory B | sbe B |",
                 besidePeers);
-        appendForyMean(text);
         appendTable(text, "| operation | typed | ours | ours/typed | typed B | ours B |", besideTyped);
         appendTable(text, "| operation | baseline | ours | ours/baseline | baseline B | ours B |", besideBaseline);
         return text.toString();
-    }
-
-    private void appendForyMean(StringBuilder text) {
-        asciiRows.stream()
-                .map(rows::get)
-                .mapToDouble(sides -> Math.log(ratio(sides.get(Side.FORY), sides.get(Side.OURS))))
-                .average()
-                .ifPresent(mean -> text.append("Geometric mean of fory/ours over ")
-                        .append(asciiRows.size())
-                        .append(" rows without non-ASCII text: ")
-                        .append(number(Math.exp(mean), 2))
-                        .append("\n\n"));
     }
 
     private static void appendTable(StringBuilder text, String header, List<String> lines) {
@@ -171,7 +144,6 @@ public final class RatioTable {
                 number(ratio(sides.get(Side.AVRO), rebuilt), 2),
                 number(ratio(sides.get(Side.FORY), ours), 2),
                 number(ratio(sides.get(Side.SBE), ours), 2),
-                number(ratio(ours, sides.get(Side.BARE)), 2),
                 number(bytes[Side.OURS.ordinal()], 0),
                 number(bytes[Side.PROTOBUF.ordinal()], 0),
                 number(bytes[Side.AVRO.ordinal()], 0),

@@ -14,10 +14,5 @@ public enum Shape {
     CYRILLIC,
     /** A {@link Series} of about 256 points. */
     SERIES,
-    RICH;
-
-    /** Returns whether all strings in these values are ASCII. */
-    public boolean isAscii() {
-        return this != LATIN && this != CYRILLIC;
-    }
+    RICH
 }

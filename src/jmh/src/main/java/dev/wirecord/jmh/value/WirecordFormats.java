@@ -8,15 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
-/** Wirecord's serde, and two variants of it that serve as baselines. */
+/** Wirecord's serde, and a variant of it that serves as a baseline. */
 public enum WirecordFormats {
     /** {@link WirecordSerializer} and {@link WirecordDeserializer}. */
     SERDE,
-    /** Deserializes with the codec alone. */
-    BARE,
     /** Builds a new record before serializing it, as the Protobuf and Avro sides build their objects. */
     REBUILT;
 
@@ -59,13 +56,11 @@ public enum WirecordFormats {
 
     private <T> Format<T> of(Shape shape, Class<T> type, MessageCodec<T> codec, UnaryOperator<T> rebuild) {
         Serializer<T> serializer = WirecordSerializer.of(codec, 0);
-        Deserializer<T> deserializer =
-                this == BARE ? (topic, bytes) -> codec.decodeWithVersion(bytes) : WirecordDeserializer.of(codec);
         return new Format<>(
                 shape,
                 type,
                 this == REBUILT ? (topic, value) -> serializer.serialize(topic, rebuild.apply(value)) : serializer,
-                deserializer,
+                WirecordDeserializer.of(codec),
                 Function.identity());
     }
 

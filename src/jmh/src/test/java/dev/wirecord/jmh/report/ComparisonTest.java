@@ -20,7 +20,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 @Tag("slow")
 class ComparisonTest {
 
-    private static final String TINY = "dev.wirecord.jmh.RequestFrames.tiny";
+    private static final String TINY = "dev.wirecord.jmh.AfterLargeFrame.encode";
 
     @Test
     void everySideHasAForkThatMeasuresInTurn() throws IOException {
