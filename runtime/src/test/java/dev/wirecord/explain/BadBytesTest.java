@@ -4,8 +4,8 @@ import static dev.wirecord.Hex.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.support.Allocation;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

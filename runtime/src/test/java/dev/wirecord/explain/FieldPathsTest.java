@@ -3,9 +3,9 @@ package dev.wirecord.explain;
 import static dev.wirecord.Hex.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.support.Allocation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.support.Allocation;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.ReadLimits;
@@ -15,6 +14,7 @@ import dev.wirecord.record.Compression;
 import dev.wirecord.record.DecompressionLimits;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
+import dev.wirecord.support.Allocation;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;

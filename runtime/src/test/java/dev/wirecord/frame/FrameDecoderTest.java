@@ -1,9 +1,9 @@
 package dev.wirecord.frame;
 
-import static dev.wirecord.Allocation.assertBelow;
-import static dev.wirecord.Allocation.assertSmall;
 import static dev.wirecord.Hex.hex;
 import static dev.wirecord.Hex.hexBuffer;
+import static dev.wirecord.support.Allocation.assertBelow;
+import static dev.wirecord.support.Allocation.assertSmall;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;

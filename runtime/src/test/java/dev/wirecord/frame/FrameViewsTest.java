@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.PingRequest;
 import dev.wirecord.codec.PingRequestCodec;
@@ -18,6 +17,7 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.support.Allocation;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.wirecord.io;
 
-import static dev.wirecord.Allocation.assertSmall;
 import static dev.wirecord.Hex.hex;
+import static dev.wirecord.support.Allocation.assertSmall;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.error.MalformedMessageException;

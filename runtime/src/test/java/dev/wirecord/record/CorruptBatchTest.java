@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.error.CorruptBatchException;
+import dev.wirecord.support.Allocation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

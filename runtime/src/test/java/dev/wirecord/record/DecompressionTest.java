@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.Zstd;
-import dev.wirecord.Allocation;
+import dev.wirecord.support.Allocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

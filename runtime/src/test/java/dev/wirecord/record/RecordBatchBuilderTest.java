@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.support.Allocation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.Allocation;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.support.Allocation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;

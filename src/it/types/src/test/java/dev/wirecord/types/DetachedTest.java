@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.management.ThreadMXBean;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.record.Records;
+import dev.wirecord.support.Allocation;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -61,14 +60,8 @@ class DetachedTest {
     @Test
     void theInputIsNotCopiedAsAWhole() {
         byte[] encoded = CODEC.encodeWithVersion(parcel("x".repeat(30_000)), 0);
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        CODEC.decodeDetached(encoded, 0, encoded.length);
 
-        long before = threads.getCurrentThreadAllocatedBytes();
-        CODEC.decodeDetached(encoded, 0, encoded.length);
-        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
-
-        assertTrue(allocated < 35_000, allocated + " bytes were allocated");
+        Allocation.assertBelow(35_000, () -> CODEC.decodeDetached(encoded, 0, encoded.length));
     }
 
     private static Parcel parcel(String name) {

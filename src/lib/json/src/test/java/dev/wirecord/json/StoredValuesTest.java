@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.management.ThreadMXBean;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
@@ -18,8 +17,8 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.support.Allocation;
 import dev.wirecord.type.TaggedFields;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -271,11 +270,7 @@ class StoredValuesTest {
         SchemaJson tool = SchemaJson.of(SchemaText.parse(json("{'type':'data','name':'M','validVersions':'0-"
                 + (count - 1) + "','flexibleVersions':'0+','fields':[" + fields + "]}")));
         String value = json(members + "}");
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        tool.fromJson(value, OPEN);
-        long before = threads.getCurrentThreadAllocatedBytes();
-        assertEquals(count - 1, tool.fromJson(value, OPEN)[1]);
-        return threads.getCurrentThreadAllocatedBytes() - before;
+        return Allocation.of(() -> assertEquals(count - 1, tool.fromJson(value, OPEN)[1]));
     }
 
     private static void assertRejects(String reason, Class<?> type, String json, Versions range) {

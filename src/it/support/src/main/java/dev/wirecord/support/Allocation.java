@@ -1,10 +1,10 @@
-package dev.wirecord;
+package dev.wirecord.support;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
 
-/** How much memory this thread asks for. */
+/** Counts the bytes that this thread allocates. */
 public final class Allocation {
 
     private static final long ERROR_AND_ITS_STACK = 100_000;
@@ -25,6 +25,11 @@ public final class Allocation {
     /** Runs the work twice, and says how many bytes the second run asked for. */
     public static long of(Runnable work) {
         work.run();
+        return once(work);
+    }
+
+    /** Runs the work once, and returns how many bytes it allocated. */
+    public static long once(Runnable work) {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         work.run();
