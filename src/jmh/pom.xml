@@ -13,7 +13,7 @@
 
   <artifactId>wirecord-jmh</artifactId>
   <name>Wirecord benchmarks</name>
-  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson and codecs written by hand. Never shipped.</description>
+  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson, Connect, Flink and codecs written by hand. Never shipped.</description>
 
   <properties>
     <fory.version>1.6.0</fory.version>
@@ -57,6 +57,24 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-connect</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-flink</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-json</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-core</artifactId>
+      <version>${flink.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
@@ -188,11 +206,6 @@
               <version>${project.version}</version>
             </path>
           </annotationProcessorPaths>
-          <!-- Codecs without a provider: a second one would change the measured start of CodecRegistry.load(). -->
-          <annotationProcessors>
-            <annotationProcessor>dev.wirecord.processor.CodecProcessor</annotationProcessor>
-            <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
-          </annotationProcessors>
           <compilerArgs combine.children="append">
             <!-- Newer versions of javac warn about the List fields of Avro's generated classes. -->
             <arg>-Xlint:-serial</arg>

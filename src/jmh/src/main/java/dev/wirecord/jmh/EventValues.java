@@ -2,9 +2,11 @@ package dev.wirecord.jmh;
 
 import dev.wirecord.jmh.value.EventFormats;
 import dev.wirecord.jmh.value.Format;
+import dev.wirecord.jmh.value.ForyFormats;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -12,12 +14,15 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** Measures a {@code @KafkaEvent} as {@link TopicValues} measures messages, beside Protobuf and Avro. */
+/** Measures a {@code @KafkaEvent} beside Protobuf, Avro and Fory, and deserializes it from a consumer's buffer. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Fork(jvmArgsPrepend = TopicValues.FORY_JVM_OPTION)
+@Warmup(iterations = 60)
 public class EventValues {
 
     /** How often the library serializes and deserializes every shape of {@link TopicValues} first. */
@@ -29,12 +34,13 @@ public class EventValues {
     @Setup(Level.Trial)
     public void setUp(BenchmarkParams params) {
         String side = TopicValues.side(params);
-        Format.warmUp(TopicValues.library(side), profile);
+        Format.warmUp(side.equals("Fory") ? ForyFormats.COMPATIBLE::of : TopicValues.library(side), profile);
         format = switch (side) {
             case "Ours" -> EventFormats.serde();
             case "Rebuilt" -> EventFormats.rebuilt();
             case "Protobuf" -> EventFormats.protobuf();
             case "Avro" -> EventFormats.avro();
+            case "Fory" -> EventFormats.fory();
             default -> throw new IllegalArgumentException("unknown side: " + side);
         };
     }
@@ -60,17 +66,27 @@ public class EventValues {
     }
 
     @Benchmark
+    public byte[] serializeFory() {
+        return format.serialize();
+    }
+
+    @Benchmark
     public Object deserializeOurs() {
-        return format.deserialize();
+        return format.deserializeFetched();
     }
 
     @Benchmark
     public Object deserializeProtobuf() {
-        return format.deserialize();
+        return format.deserializeFetched();
     }
 
     @Benchmark
     public Object deserializeAvro() {
-        return format.deserialize();
+        return format.deserializeFetched();
+    }
+
+    @Benchmark
+    public Object deserializeFory() {
+        return format.deserializeFetched();
     }
 }

@@ -28,9 +28,11 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-// Fory needs this on JDK 25, where it does not use Unsafe.
-@Fork(jvmArgsPrepend = "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED")
+@Fork(jvmArgsPrepend = TopicValues.FORY_JVM_OPTION)
 public class TopicValues {
+
+    // Fory needs this on JDK 25, where it does not use Unsafe.
+    static final String FORY_JVM_OPTION = "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED";
 
     @Param
     public Shape shape;
@@ -59,7 +61,7 @@ public class TopicValues {
             case "Rebuilt" -> WirecordFormats.REBUILT::of;
             case "Protobuf" -> ProtobufFormats::of;
             case "Avro" -> AvroFormats::of;
-            case "Fory" -> ForyFormats::of;
+            case "Fory" -> ForyFormats.SCHEMA_CONSISTENT::of;
             case "Sbe" -> SbeFormats::of;
             default -> throw new IllegalArgumentException("unknown side: " + side);
         };

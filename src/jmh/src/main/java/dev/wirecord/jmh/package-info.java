@@ -11,6 +11,10 @@
  *   <li>empty tagged fields compared by address, and a tag and its size written at once
  *   <li>a string decoder that keeps its array for the next string
  *   <li>sorting a set in its natural order, and then verifying the wire order
+ *   <li>copying short ASCII strings four characters at a time
  * </ul>
+ *
+ * <p>Converting a nullable number or time where it is read or written saves its wrapper object, and up to 4 % on events. It
+ * is not done, because the field path of an error relies on all conversions of a struct being in one place.
  */
 package dev.wirecord.jmh;

@@ -2,6 +2,9 @@ package dev.wirecord.jmh.cost;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,12 +26,27 @@ final class StartUp {
      *
      * @param needed one class of each jar or folder that the program needs
      */
-    StartUp(Class<?> program, Class<?>... needed) {
+    StartUp(Class<?> program, Class<?>... needed) throws IOException {
         this.program = program;
-        this.classPath = Stream.concat(Stream.of(program), Stream.of(needed))
-                .map(each -> ClassBytes.location(each).toString())
+        this.classPath = Stream.concat(
+                        Stream.of(copyOf(program)), Stream.of(needed).map(ClassBytes::location))
+                .map(Path::toString)
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Copies a program's package to its own directory, because the benchmarks' codec provider would slow its start. */
+    private static Path copyOf(Class<?> program) throws IOException {
+        Path classes = ClassBytes.location(program);
+        Path root = classes.resolveSibling("start-classes");
+        String directory = program.getPackageName().replace('.', '/');
+        Path target = Files.createDirectories(root.resolve(directory));
+        try (Stream<Path> files = Files.list(classes.resolve(directory))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return root;
     }
 
     /** The medians of programs that run in turn, so that a slow hour of the machine is slow for all. */

@@ -52,7 +52,14 @@ record Comparison(String operation, List<Options> benchmarks) {
 
     /** JMH runs whatever one of the patterns includes, so that only leaving out can choose one. */
     private static ChainedOptionsBuilder only(BenchmarkListEntry benchmark, Options options) {
-        return new OptionsBuilder().parent(options).exclude("^(?!" + Pattern.quote(benchmark.getUsername()) + "$)");
+        // A benchmark with much code declares a longer warm-up.
+        int warmUp = Math.max(
+                options.getWarmupIterations().orElse(0),
+                benchmark.getWarmupIterations().orElse(0));
+        return new OptionsBuilder()
+                .parent(options)
+                .warmupIterations(warmUp)
+                .exclude("^(?!" + Pattern.quote(benchmark.getUsername()) + "$)");
     }
 
     /**

@@ -15,7 +15,6 @@ import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificDatumReader;
 import org.apache.avro.specific.SpecificDatumWriter;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
@@ -82,12 +81,12 @@ public final class AvroFormats {
         };
     }
 
-    private static <M> Deserializer<M> deserializer(Class<M> avroType) {
+    private static <M> InPlaceDeserializer<M> deserializer(Class<M> avroType) {
         SpecificDatumReader<M> reader = new SpecificDatumReader<>(avroType);
         BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(new byte[0], null);
-        return (topic, bytes) -> {
+        return (bytes, offset, length) -> {
             try {
-                return reader.read(null, DecoderFactory.get().binaryDecoder(bytes, decoder));
+                return reader.read(null, DecoderFactory.get().binaryDecoder(bytes, offset, length, decoder));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

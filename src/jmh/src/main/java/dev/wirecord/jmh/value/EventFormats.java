@@ -1,32 +1,49 @@
 package dev.wirecord.jmh.value;
 
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.serde.WirecordDeserializer;
 import dev.wirecord.serde.WirecordSerializer;
-import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serializer;
 
-/** The formats of {@link OrderPlaced}. Protobuf and Avro have numbers in place of its ids, times and decimals. */
+/** The formats of business events. For {@link OrderPlaced}, Protobuf and Avro have numbers in place of its ids, times and decimals. */
 @SuppressWarnings("EnumOrdinal") // Their schemas list the constants in the same order.
 public final class EventFormats {
 
     private static final AvroPlacedStatus[] STATUSES = AvroPlacedStatus.values();
+    private static final AvroCurrency[] CURRENCIES = AvroCurrency.values();
+    private static final AvroTax[] TAXES = AvroTax.values();
 
     private EventFormats() {}
 
     /** Returns Wirecord's serde. */
     public static Format<?> serde() {
-        return wirecord(UnaryOperator.identity());
+        return serde(values(), OrderPlacedCodec.INSTANCE);
+    }
+
+    private static <T> Format<T> serde(Supplier<T> values, MessageCodec<T> codec) {
+        return new Format<>(
+                values,
+                codec.recordType(),
+                WirecordSerializer.of(codec),
+                WirecordDeserializer.of(codec),
+                Function.identity());
     }
 
     /** Returns the serde for a record that is built first, as the Protobuf and Avro sides build their objects. */
     public static Format<?> rebuilt() {
-        return wirecord(EventFormats::rebuild);
+        Serializer<OrderPlaced> serializer = WirecordSerializer.of(OrderPlacedCodec.INSTANCE);
+        return new Format<>(
+                values(),
+                OrderPlaced.class,
+                (topic, value) -> serializer.serialize(topic, rebuild(value)),
+                WirecordDeserializer.of(OrderPlacedCodec.INSTANCE),
+                Function.identity());
     }
 
     public static Format<?> protobuf() {
@@ -37,24 +54,38 @@ public final class EventFormats {
         return AvroFormats.of(values(), OrderPlaced.class, AvroOrderPlaced.class, EventFormats::toAvro);
     }
 
-    private static Supplier<OrderPlaced> values() {
-        return new Values(Shape.ORDER)::orderPlaced;
+    public static Format<?> fory() {
+        return ForyFormats.COMPATIBLE.of(values(), OrderPlaced.class);
     }
 
-    private static Format<?> wirecord(UnaryOperator<OrderPlaced> build) {
-        Serializer<OrderPlaced> serializer = WirecordSerializer.of(OrderPlacedCodec.INSTANCE);
-        return new Format<>(
-                values(),
-                OrderPlaced.class,
-                (topic, value) -> serializer.serialize(topic, build.apply(value)),
-                WirecordDeserializer.of(OrderPlacedCodec.INSTANCE),
-                Function.identity());
+    /** Returns the serde for each class of events. */
+    public static List<Format<?>> mixedSerde() {
+        Events events = new Events();
+        return List.of(
+                serde(),
+                serde(events::paymentCaptured, PaymentCapturedCodec.INSTANCE),
+                serde(events::parcelScanned, ParcelScannedCodec.INSTANCE),
+                serde(events::customerUpdated, CustomerUpdatedCodec.INSTANCE));
+    }
+
+    /** Returns Fory for the events of {@link #mixedSerde}. */
+    public static List<Format<?>> mixedFory() {
+        Events events = new Events();
+        return List.of(
+                fory(),
+                ForyFormats.COMPATIBLE.of(events::paymentCaptured, PaymentCaptured.class),
+                ForyFormats.COMPATIBLE.of(events::parcelScanned, ParcelScanned.class),
+                ForyFormats.COMPATIBLE.of(events::customerUpdated, CustomerUpdated.class));
+    }
+
+    private static Supplier<OrderPlaced> values() {
+        return new Events()::orderPlaced;
     }
 
     private static OrderPlaced rebuild(OrderPlaced order) {
         List<OrderPlaced.Item> items = new ArrayList<>(order.items().size());
         for (OrderPlaced.Item item : order.items()) {
-            items.add(new OrderPlaced.Item(item.sku(), item.title(), item.quantity(), item.price()));
+            items.add(new OrderPlaced.Item(item.sku(), item.title(), item.quantity(), item.price(), item.tax()));
         }
         OrderPlaced.Address address = order.shipTo();
         return new OrderPlaced(
@@ -62,23 +93,29 @@ public final class EventFormats {
                 order.orderId(),
                 order.occurredAt(),
                 order.status(),
+                order.currency(),
                 order.total(),
                 order.customerId(),
+                order.points(),
                 new OrderPlaced.Address(address.street(), address.city(), address.zip()),
                 items,
                 new HashMap<>(order.attributes()),
-                order.note());
+                order.note(),
+                order.risk(),
+                order.coupon());
     }
 
     private static Proto.OrderPlaced toProtobuf(OrderPlaced order) {
-        Instant at = order.occurredAt();
+        OffsetDateTime at = order.occurredAt();
         Proto.OrderPlaced.Builder builder = Proto.OrderPlaced.newBuilder()
                 .setIdHigh(order.eventId().getMostSignificantBits())
                 .setIdLow(order.eventId().getLeastSignificantBits())
                 .setOrderId(order.orderId())
-                .setSeconds(at.getEpochSecond())
+                .setSeconds(at.toEpochSecond())
                 .setNanos(at.getNano())
+                .setOffsetSeconds(at.getOffset().getTotalSeconds())
                 .setStatusValue(order.status().ordinal())
+                .setCurrencyValue(order.currency().ordinal())
                 .setTotal(order.total().unscaledValue().longValueExact())
                 .setScale(order.total().scale())
                 .setShipTo(Proto.OrderPlaced.Address.newBuilder()
@@ -92,10 +129,20 @@ public final class EventFormats {
                     .setTitle(item.title())
                     .setQuantity(item.quantity())
                     .setPrice(item.price().unscaledValue().longValueExact())
-                    .setScale(item.price().scale()));
+                    .setScale(item.price().scale())
+                    .setTaxValue(item.tax().ordinal()));
         }
         if (order.customerId() != null) {
             builder.setCustomerId(order.customerId());
+        }
+        if (order.points() != null) {
+            builder.setPoints(order.points());
+        }
+        if (order.risk() != null) {
+            builder.setRisk(order.risk());
+        }
+        if (order.coupon() != null) {
+            builder.setCoupon(order.coupon());
         }
         if (order.note() != null) {
             builder.setNote(order.note());
@@ -112,23 +159,29 @@ public final class EventFormats {
                     item.title(),
                     item.quantity(),
                     item.price().unscaledValue().longValueExact(),
-                    item.price().scale()));
+                    item.price().scale(),
+                    TAXES[item.tax().ordinal()]));
         }
         OrderPlaced.Address address = order.shipTo();
-        Instant at = order.occurredAt();
+        OffsetDateTime at = order.occurredAt();
         return new AvroOrderPlaced(
                 order.eventId().getMostSignificantBits(),
                 order.eventId().getLeastSignificantBits(),
                 order.orderId(),
-                at.getEpochSecond(),
+                at.toEpochSecond(),
                 at.getNano(),
+                at.getOffset().getTotalSeconds(),
                 STATUSES[order.status().ordinal()],
+                CURRENCIES[order.currency().ordinal()],
                 order.total().unscaledValue().longValueExact(),
                 order.total().scale(),
                 order.customerId(),
+                order.points(),
                 new AvroAddress(address.street(), address.city(), address.zip()),
                 items,
                 new HashMap<>(order.attributes()),
-                order.note());
+                order.note(),
+                order.risk(),
+                order.coupon());
     }
 }

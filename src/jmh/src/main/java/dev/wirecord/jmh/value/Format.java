@@ -1,10 +1,13 @@
 package dev.wirecord.jmh.value;
 
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
@@ -16,12 +19,14 @@ import org.apache.kafka.common.serialization.Serializer;
 public final class Format<T> {
 
     private static final String TOPIC = "events";
+    private static final Headers NO_HEADERS = new RecordHeaders();
 
     // Too many for the branch predictor to learn, and few enough to stay in the CPU caches.
     private static final int SLOTS = 256;
 
     private final T[] values;
     private final byte[][] serialized = new byte[SLOTS][];
+    private final ByteBuffer[] fetched = new ByteBuffer[SLOTS];
     private final Serializer<T> serializer;
     private final Deserializer<?> deserializer;
     private int slot;
@@ -57,11 +62,19 @@ public final class Format<T> {
         for (int i = 0; i < SLOTS; i++) {
             serialized[i] = serializer.serialize(TOPIC, values[i]);
         }
+        ByteBuffer response = ByteBuffer.allocate(
+                Stream.of(serialized).mapToInt(bytes -> bytes.length).sum());
         for (int i = 0; i < SLOTS; i++) {
-            Object actual = deserializer.deserialize(TOPIC, serialized[i]);
-            if (!expected.apply(values[i]).equals(actual)) {
-                throw new IllegalStateException("round trip of " + values[i] + " returned " + actual);
-            }
+            fetched[i] = response.slice(response.position(), serialized[i].length);
+            response.put(serialized[i]);
+            verify(expected.apply(values[i]), deserializer.deserialize(TOPIC, serialized[i]));
+            verify(expected.apply(values[i]), deserializer.deserialize(TOPIC, NO_HEADERS, fetched[i]));
+        }
+    }
+
+    private static void verify(Object expected, Object actual) {
+        if (!expected.equals(actual)) {
+            throw new IllegalStateException("round trip of " + expected + " returned " + actual);
         }
     }
 
@@ -84,6 +97,11 @@ public final class Format<T> {
     /** Deserializes the next value. */
     public Object deserialize() {
         return deserializer.deserialize(TOPIC, serialized[slot++ & (SLOTS - 1)]);
+    }
+
+    /** Deserializes the next value from a part of a larger buffer, as a consumer does. */
+    public Object deserializeFetched() {
+        return deserializer.deserialize(TOPIC, NO_HEADERS, fetched[slot++ & (SLOTS - 1)]);
     }
 
     /** Returns the mean serialized size in bytes. */

@@ -2,54 +2,61 @@ package dev.wirecord.jmh.value;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.fory.Fory;
 import org.apache.fory.ThreadSafeFory;
 import org.apache.fory.config.Language;
+import org.apache.fory.memory.MemoryBuffer;
 
 /**
  * Apache Fory on the application's records, in its fastest thread-safe config: one instance per thread, Java mode,
- * registered classes, no reference tracking, and schema-consistent mode, which gives up schema evolution.
+ * registered classes and no reference tracking.
  */
-public final class ForyFormats {
+public enum ForyFormats {
+    /** Gives up schema evolution. */
+    SCHEMA_CONSISTENT(/* isCompatible= */ false),
+    /** Supports schema evolution, by writing the field names and types with each value. */
+    COMPATIBLE(/* isCompatible= */ true);
 
-    private static final ThreadSafeFory FORY = newFory();
+    @SuppressWarnings("ImmutableEnumChecker") // It is thread-safe, and not configured after the constructor.
+    private final ThreadSafeFory fory;
 
-    private ForyFormats() {}
-
-    private static ThreadSafeFory newFory() {
-        ThreadSafeFory fory = Fory.builder()
+    ForyFormats(boolean isCompatible) {
+        fory = Fory.builder()
                 .withLanguage(Language.JAVA)
-                .withCompatible(false)
+                .withCompatible(isCompatible)
                 .withRefTracking(false)
                 .requireClassRegistration(true)
                 .withCodegen(true)
                 // The first round trip then generates the serializers, before anything is measured.
                 .withAsyncCompilation(false)
                 .buildThreadLocalFory();
-        List.of(
-                        Tick.class,
-                        Click.class,
-                        Order.class,
-                        Order.Line.class,
-                        Article.class,
-                        Series.class,
-                        Rich.class,
-                        Rich.Status.class)
-                .forEach(fory::register);
-        return fory;
+        for (Class<?> type : List.of(
+                Tick.class,
+                Click.class,
+                Order.class,
+                Article.class,
+                Series.class,
+                Rich.class,
+                OrderPlaced.class,
+                PaymentCaptured.class,
+                ParcelScanned.class,
+                CustomerUpdated.class)) {
+            fory.register(type);
+            Stream.of(type.getDeclaredClasses()).forEach(fory::register);
+        }
     }
 
     /** Returns the format for a shape. */
-    public static Format<?> of(Shape shape) {
-        return of(shape, new Values(shape).next().getClass());
+    public Format<?> of(Shape shape) {
+        return of(new Values(shape)::next, new Values(shape).next().getClass());
     }
 
-    private static <T> Format<T> of(Shape shape, Class<T> type) {
-        return new Format<>(
-                shape,
-                type,
-                (topic, value) -> FORY.serialize(value),
-                (topic, bytes) -> FORY.deserialize(bytes, type),
-                Function.identity());
+    <T> Format<T> of(Supplier<?> values, Class<T> type) {
+        InPlaceDeserializer<T> deserializer = (bytes, offset, length) -> length == bytes.length
+                ? fory.deserialize(bytes, type)
+                : fory.deserialize(MemoryBuffer.fromByteArray(bytes, offset, length), type);
+        return new Format<>(values, type, (topic, value) -> fory.serialize(value), deserializer, Function.identity());
     }
 }

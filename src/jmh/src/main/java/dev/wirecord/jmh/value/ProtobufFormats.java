@@ -38,13 +38,13 @@ public final class ProtobufFormats {
                 values,
                 type,
                 (topic, value) -> build.apply(value).toByteArray(),
-                (topic, bytes) -> parse(parser, bytes),
+                (InPlaceDeserializer<M>) (bytes, offset, length) -> parse(parser, bytes, offset, length),
                 build);
     }
 
-    private static <M> M parse(Parser<M> parser, byte[] bytes) {
+    private static <M> M parse(Parser<M> parser, byte[] bytes, int offset, int length) {
         try {
-            return parser.parseFrom(bytes);
+            return parser.parseFrom(bytes, offset, length);
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }

@@ -32,7 +32,7 @@ public final class Values {
     }
 
     /** Returns the next value of the shape. */
-    Record next() {
+    public Record next() {
         return switch (shape) {
             case TICK ->
                 new Tick(random.nextInt(5_000), now(), decimal(1_000), random.nextInt(1_000), random.nextBoolean());
@@ -76,31 +76,6 @@ public final class Values {
         }
         Optional<String> note = random.nextBoolean() ? Optional.of(text(20)) : Optional.empty();
         return new Rich(id(), anyOf(List.of(Rich.Status.values())), Instant.ofEpochMilli(now()), note, labels);
-    }
-
-    OrderPlaced orderPlaced() {
-        List<OrderPlaced.Item> items = Draw.list(
-                random.nextInt(1, 7),
-                i -> new OrderPlaced.Item(
-                        "sku-" + random.nextInt(999_999),
-                        text(15),
-                        random.nextInt(1, 10),
-                        BigDecimal.valueOf(random.nextInt(99_999), 2)));
-        Map<String, String> attributes = new HashMap<>();
-        for (int remaining = random.nextInt(4); remaining > 0; remaining--) {
-            attributes.put(anyOf(LABELS), word());
-        }
-        return new OrderPlaced(
-                new UUID(random.nextLong(), random.nextLong()),
-                "order-" + id(),
-                Instant.ofEpochMilli(now()).plusNanos(random.nextInt(1_000_000)),
-                anyOf(List.of(OrderPlaced.Status.values())),
-                items.stream().map(OrderPlaced.Item::price).reduce(BigDecimal.ZERO, BigDecimal::add),
-                random.nextInt(4) == 0 ? null : id(),
-                new OrderPlaced.Address(text(12), word(), String.valueOf(random.nextInt(10_000, 99_999))),
-                items,
-                attributes,
-                random.nextBoolean() ? text(20) : null);
     }
 
     Invoice invoice() {

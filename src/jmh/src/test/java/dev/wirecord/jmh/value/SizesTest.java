@@ -19,7 +19,7 @@ class SizesTest {
                 WirecordFormats.SERDE.of(shape).meanSize(),
                 ProtobufFormats.of(shape).meanSize(),
                 AvroFormats.of(shape).meanSize(),
-                ForyFormats.of(shape).meanSize(),
+                ForyFormats.SCHEMA_CONSISTENT.of(shape).meanSize(),
                 SbeFormats.of(shape).meanSize());
 
         assertTrue(Page.read("speed.md").text().contains(cells), shape + " " + cells);

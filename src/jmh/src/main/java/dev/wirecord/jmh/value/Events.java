@@ -1,0 +1,152 @@
+package dev.wirecord.jmh.value;
+
+import dev.wirecord.jmh.value.OrderPlaced.Address;
+import dev.wirecord.jmh.value.OrderPlaced.Currency;
+import dev.wirecord.jmh.value.OrderPlaced.Item;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Generates random business events. Every instance generates the same sequence. */
+public final class Events {
+
+    private final Random random = new Random(1);
+
+    public OrderPlaced orderPlaced() {
+        List<Item> items = list(1, 5, this::item);
+        return new OrderPlaced(
+                eventId(),
+                orderId(),
+                time().atOffset(ZoneOffset.ofHours(random.nextInt(3))),
+                anyOf(OrderPlaced.Status.values()),
+                anyOf(Currency.values()),
+                items.stream().map(Item::price).reduce(BigDecimal.ZERO, BigDecimal::add),
+                inPercent(80, random.nextLong(10_000_000)),
+                inPercent(50, random.nextInt(5_000)),
+                address(),
+                items,
+                labels(),
+                inPercent(25, "Please leave the parcel at number " + random.nextInt(99)),
+                inPercent(50, random.nextInt(100) / 100.0),
+                inPercent(25, "SAVE" + random.nextInt(30)));
+    }
+
+    private Item item() {
+        return new Item(
+                "SKU-" + random.nextInt(1_000_000),
+                text("Wireless", "Organic", "Stainless steel", "Large", "Recycled") + " "
+                        + text("keyboard", "green tea, 250 g", "water bottle", "notebook with dotted pages", "lamp"),
+                random.nextInt(1, 5),
+                amount(50_000),
+                anyOf(OrderPlaced.Tax.values()));
+    }
+
+    PaymentCaptured paymentCaptured() {
+        return new PaymentCaptured(
+                eventId(),
+                orderId(),
+                time(),
+                anyOf(PaymentCaptured.Method.values()),
+                anyOf(Currency.values()),
+                amount(200_000),
+                inPercent(70, amount(500)),
+                "pay_" + Long.toHexString(random.nextLong()),
+                random.nextInt(1, 4));
+    }
+
+    ParcelScanned parcelScanned() {
+        return new ParcelScanned(
+                eventId(),
+                "TRK" + random.nextLong(1_000_000_000_000L),
+                inPercent(80, LocalDate.ofEpochDay(random.nextInt(20_000, 21_000))),
+                random.nextBoolean(),
+                list(
+                        1,
+                        6,
+                        () -> new ParcelScanned.Scan(
+                                time(),
+                                anyOf(ParcelScanned.Stage.values()),
+                                city(),
+                                random.nextDouble(90),
+                                random.nextDouble(180))));
+    }
+
+    CustomerUpdated customerUpdated() {
+        return new CustomerUpdated(
+                random.nextLong(10_000_000),
+                time(),
+                "Customer " + random.nextInt(1_000_000),
+                "customer." + random.nextInt(1_000_000) + "@example.com",
+                inPercent(60, "+1555" + random.nextInt(1_000_000, 10_000_000)),
+                inPercent(80, address()),
+                list(0, 4, () -> text("books", "outdoor", "home and garden", "electronics", "tea")),
+                labels());
+    }
+
+    private UUID eventId() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    private String orderId() {
+        return "ORD-2026-" + random.nextInt(100_000_000);
+    }
+
+    private Instant time() {
+        return Instant.ofEpochSecond(1_790_000_000L + random.nextInt(600), 1_000L * random.nextInt(1_000_000));
+    }
+
+    private BigDecimal amount(int maxCents) {
+        return BigDecimal.valueOf(random.nextInt(1, maxCents), 2);
+    }
+
+    private Address address() {
+        return new Address(
+                random.nextInt(200) + " " + text("Station Road", "High Street", "Avenue de la Gare", "Mill Lane"),
+                city(),
+                Integer.toString(random.nextInt(10_000, 100_000)));
+    }
+
+    private String city() {
+        return text("London", "Lyon", "Hamburg", "Z\u00fcrich", "Chicago", "Toronto", "Rotterdam", "Madrid");
+    }
+
+    private Map<String, String> labels() {
+        Map<String, String> labels = new HashMap<>();
+        for (int remaining = random.nextInt(4); remaining > 0; remaining--) {
+            labels.put(
+                    text("channel", "campaign", "device", "warehouse"),
+                    text("web", "spring-sale", "android", "north-2"));
+        }
+        return labels;
+    }
+
+    // A new instance, as from a request or a database, so that no library profits from identity.
+    private String text(String... choices) {
+        return new String(anyOf(choices).toCharArray());
+    }
+
+    private <T> T anyOf(T[] choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private <T> @Nullable T inPercent(int percent, T value) {
+        return random.nextInt(100) < percent ? value : null;
+    }
+
+    private <T> List<T> list(int minSize, int maxSize, Supplier<T> element) {
+        List<T> list = new ArrayList<>();
+        for (int remaining = random.nextInt(minSize, maxSize + 1); remaining > 0; remaining--) {
+            list.add(element.get());
+        }
+        return list;
+    }
+}
