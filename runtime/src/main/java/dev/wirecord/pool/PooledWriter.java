@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The pool has a fixed number of slots. Unlike a {@code ThreadLocal}, it does not grow with virtual threads or keep a
  * class loader alive. A thread returns to the slot that it used last. If that is taken, by another thread or by an adapter
- * that encodes a nested message, it moves to a free one nearby, or uses a new writer. Nothing waits.
+ * that encodes a nested message, it moves to the first free one, or uses a new writer. Threads that take turns therefore
+ * share one buffer. Nothing waits.
  *
  * <p>The pool retains at most 64 buffers of 64 KiB. Larger ones are weakly referenced, so they are reused only until the
  * next garbage collection finds them idle.
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class PooledWriter {
 
     private static final int SLOTS = 64;
-    private static final int PROBES = 8;
+    private static final int HINTS = 1024;
     private static final int MAX_RETAINED_CAPACITY = 64 * 1024;
 
     // A concurrent collector never clears a weak reference that is in constant use, so a buffer is also dropped after
@@ -28,9 +29,8 @@ public final class PooledWriter {
     // Filled without synchronization: a new slot has only a final field and default values.
     private static final PooledWriter[] POOL = new PooledWriter[SLOTS];
 
-    // The id of the thread that used each slot last. It is only a hint, and is kept outside the slots so that searching
-    // it does not read memory that other threads write for every message.
-    private static final int[] OWNERS = new int[SLOTS];
+    // By thread id, the slot that was used last. It is only a hint, so it needs no synchronization.
+    private static final byte[] LAST_SLOTS = new byte[HINTS];
 
     // AtomicBoolean would initialize VarHandles, which delays a program's first message by milliseconds.
     private final AtomicInteger taken = new AtomicInteger();
@@ -43,29 +43,23 @@ public final class PooledWriter {
 
     /** Takes a slot, which the caller must {@link #release}. */
     public static PooledWriter acquire() {
-        int thread = (int) Thread.currentThread().getId();
-        int home = thread & (SLOTS - 1);
-        PooledWriter slot = POOL[home];
-        return OWNERS[home] == thread && slot != null && slot.tryTake() ? slot : search(thread);
+        PooledWriter slot = POOL[LAST_SLOTS[hintIndex()]];
+        return slot != null && slot.tryTake() ? slot : search();
     }
 
-    private static PooledWriter search(int thread) {
-        for (int i = 1; i < PROBES; i++) {
-            int index = (thread + i) & (SLOTS - 1);
-            PooledWriter slot = POOL[index];
-            if (OWNERS[index] == thread && slot != null && slot.tryTake()) {
-                return slot;
-            }
-        }
-        for (int i = 0; i < PROBES; i++) {
-            int index = (thread + i) & (SLOTS - 1);
+    private static int hintIndex() {
+        return (int) Thread.currentThread().getId() & (HINTS - 1);
+    }
+
+    private static PooledWriter search() {
+        for (int index = 0; index < SLOTS; index++) {
             PooledWriter slot = POOL[index];
             if (slot == null) {
                 slot = new PooledWriter();
                 POOL[index] = slot;
             }
             if (slot.tryTake()) {
-                OWNERS[index] = thread;
+                LAST_SLOTS[hintIndex()] = (byte) index;
                 return slot;
             }
         }
@@ -102,6 +96,10 @@ public final class PooledWriter {
 
     private void holdWeakly(ByteWriter out) {
         writer = null;
+        // Otherwise the threads that a burst has spread over the slots would each grow their own buffer.
+        if (out.position() > MAX_RETAINED_CAPACITY) {
+            LAST_SLOTS[hintIndex()] = 0;
+        }
         oversizedUses = out.position() < out.capacity() / 16 ? oversizedUses + 1 : 0;
         if (oversizedUses >= MAX_OVERSIZED_USES) {
             large = null;

@@ -6,22 +6,91 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.support.Allocation;
 import java.lang.ref.WeakReference;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PooledWriterTest {
 
     private static final int LARGE = 1 << 20;
 
+    // A large message returns the thread to the first slot, wherever an earlier test has moved it.
+    @BeforeEach
+    void startAtTheFirstSlot() {
+        write(LARGE);
+    }
+
     @Test
-    void threadsWithTheSameHomeSlotEachKeepAWriter() throws Exception {
+    void threadsThatTakeTurnsAllocateNoLargeBuffer() throws Exception {
+        byte[] message = new byte[LARGE];
+        // Earlier tests may have left any hint at another slot.
+        for (int i = 0; i < 1024; i++) {
+            onNewThread(() -> write(65 * 1024));
+        }
+        ByteWriter shared = write(LARGE);
+
+        for (int i = 0; i < 100; i++) {
+            long allocated = onNewThread(() -> Allocation.once(() -> write(message)));
+            assertTrue(allocated < LARGE / 10, allocated + " bytes were allocated");
+        }
+        assertSame(shared, write(message));
+    }
+
+    @Test
+    void aThreadThatContentionHasMovedReturnsToTheSharedBuffer() throws Exception {
+        ByteWriter shared = write(LARGE);
+        PooledWriter held = PooledWriter.acquire();
+
+        ByteWriter second = onNewThread(() -> {
+            assertNotSame(shared, write(10));
+            held.release();
+            write(LARGE);
+            return write(LARGE);
+        });
+
+        assertSame(shared, second);
+    }
+
+    @Test
+    void concurrentThreadsNeverShareAWriter() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(100);
+        try {
+            Callable<Void> work = () -> {
+                for (int i = 0; i < 1000; i++) {
+                    PooledWriter pooled = PooledWriter.acquire();
+                    ByteWriter out = pooled.writer();
+                    out.writeInt64(Thread.currentThread().getId());
+                    if (i % 100 == 0) {
+                        Thread.sleep(1);
+                    }
+                    assertEquals(
+                            Thread.currentThread().getId(), out.toByteBuffer().getLong());
+                    pooled.release();
+                }
+                return null;
+            };
+            for (Future<Void> result : threads.invokeAll(Collections.nCopies(100, work), 5, TimeUnit.MINUTES)) {
+                result.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void threadsWithTheSameHintEachKeepAWriter() throws Exception {
         PooledWriter held = PooledWriter.acquire();
         try {
-            List<ByteWriter> others = callWithSameIdModulo64(() -> List.of(write(10), write(10)));
+            List<ByteWriter> others = callWithSameHint(() -> List.of(write(10), write(10)));
 
             assertNotSame(held.writer(), others.get(0));
             assertSame(others.get(0), others.get(1));
@@ -94,22 +163,32 @@ class PooledWriterTest {
     }
 
     private static ByteWriter write(int bytes) {
+        return write(new byte[bytes]);
+    }
+
+    private static ByteWriter write(byte[] message) {
         PooledWriter pooled = PooledWriter.acquire();
         try {
             ByteWriter out = pooled.writer();
-            out.writeRaw(new byte[bytes]);
+            out.writeRaw(message);
             return out;
         } finally {
             pooled.release();
         }
     }
 
-    private static <T> T callWithSameIdModulo64(Callable<T> call) throws Exception {
+    private static <T> T onNewThread(Callable<T> call) throws Exception {
+        FutureTask<T> task = new FutureTask<>(call);
+        new Thread(task).start();
+        return task.get(1, TimeUnit.MINUTES);
+    }
+
+    private static <T> T callWithSameHint(Callable<T> call) throws Exception {
         FutureTask<T> task = new FutureTask<>(call);
         Thread thread;
         do {
             thread = new Thread(task);
-        } while ((thread.getId() - Thread.currentThread().getId()) % 64 != 0);
+        } while ((thread.getId() - Thread.currentThread().getId()) % 1024 != 0);
         thread.start();
         return task.get(1, TimeUnit.MINUTES);
     }
