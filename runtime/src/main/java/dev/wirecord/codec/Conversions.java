@@ -27,6 +27,7 @@ public final class Conversions {
     // Arithmetic on a decimal takes time and memory in proportion to its scale, which four bytes could set to billions.
     private static final int MAX_SCALE = 10_000;
     private static final int MAX_UNSCALED_BYTES = 4096;
+    private static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_QUOTED_CHARS = 60;
 
     private Conversions() {}
@@ -95,16 +96,35 @@ public final class Conversions {
 
     /** Returns the unscaled value in big-endian two's complement. Zero is empty, so that it equals Kafka's default. */
     public static byte[] toUnscaled(BigDecimal value) {
-        byte[] unscaled =
-                value.signum() == 0 ? new byte[0] : value.unscaledValue().toByteArray();
+        // unscaledValue creates a BigInteger even for a small amount.
+        byte[] unscaled = value.precision() <= MAX_LONG_DIGITS
+                ? toBytes(value.scaleByPowerOfTen(value.scale()).longValue())
+                : value.unscaledValue().toByteArray();
         checkDecimal(value.scale(), unscaled);
         return unscaled;
+    }
+
+    private static byte[] toBytes(long number) {
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(number < 0 ? ~number : number);
+        byte[] bytes = new byte[number == 0 ? 0 : bits / Byte.SIZE + 1];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (number >> (Byte.SIZE * (bytes.length - 1 - i)));
+        }
+        return bytes;
     }
 
     /** Returns the decimal with this scale and unscaled value. */
     public static BigDecimal toDecimal(int scale, byte[] unscaled) {
         checkDecimal(scale, unscaled);
-        return new BigDecimal(unscaled.length == 0 ? BigInteger.ZERO : new BigInteger(unscaled), scale);
+        if (unscaled.length > Long.BYTES) {
+            return new BigDecimal(new BigInteger(unscaled), scale);
+        }
+        // A decimal that is created from a BigInteger keeps it, which more than doubles its size.
+        long number = unscaled.length == 0 ? 0 : unscaled[0];
+        for (int i = 1; i < unscaled.length; i++) {
+            number = (number << Byte.SIZE) | (unscaled[i] & 0xff);
+        }
+        return BigDecimal.valueOf(number, scale);
     }
 
     private static void checkDecimal(int scale, byte[] unscaled) {
