@@ -12,11 +12,15 @@ import java.util.stream.Stream;
  *
  * @param locked the message's block
  * @param added the versions that this build adds or changes, whose new fields get their notes now
+ * @param draft the draft that programs may have been built with, or none
+ * @param onDraftConflict reports an edit that is safe in the locked versions, but not together with that draft
  * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
  */
 record Comparison(
         LockedMessage locked,
         Versions added,
+        Versions draft,
+        Runnable onDraftConflict,
         LockAdvice advice,
         RestoreAdvice restoreAdvice,
         Predicate<String> classExists,

@@ -13,9 +13,13 @@ final class LockCheck {
 
     private final LockedMessage now;
     private final MessageDeclaration declaration;
+    private final Versions lastDraft;
     private final Predicate<String> classExists;
+    private boolean conflictsWithDraft;
 
-    LockCheck(LockedMessage now, MessageDeclaration declaration, Predicate<String> classExists) {
+    /** Creates a check; {@code lastDraft} is the draft that the lock has, or none. */
+    LockCheck(LockedMessage now, MessageDeclaration declaration, Versions lastDraft, Predicate<String> classExists) {
+        this.lastDraft = lastDraft.intersect(now.versions());
         this.now = now;
         this.declaration = declaration;
         this.classExists = classExists;
@@ -46,15 +50,14 @@ final class LockCheck {
 
     /** Prints a note for an edit of a draft that would be reported if the draft were locked. */
     void checkDraft(LockedMessage draft, Diagnostics diagnostics) {
-        Versions versions = draft.versions().intersect(now.versions());
-        if (versions.isNone()) {
+        if (lastDraft.isNone()) {
             return;
         }
         Diagnostics differences = new Diagnostics();
-        check(LockedLayouts.clipped(draft, versions), Versions.NONE, differences);
+        check(LockedLayouts.clipped(draft, lastDraft), Versions.NONE, differences);
         // An edit that also concerns the locked versions already has its own diagnostic.
-        if (diagnostics.isClean() && !diagnostics.containsAll(differences)) {
-            diagnostics.report(declaration.body().anchor(), LockProblem.LOCK_DRAFT_CHANGED, versions, name());
+        if (diagnostics.isClean() && (conflictsWithDraft || !diagnostics.containsAll(differences))) {
+            diagnostics.report(declaration.body().anchor(), LockProblem.LOCK_DRAFT_CHANGED, lastDraft, name());
         }
     }
 
@@ -81,7 +84,14 @@ final class LockCheck {
     private LockedMessage compare(LockedMessage locked, Versions added, Diagnostics diagnostics) {
         Versions versions = locked.versions();
         Comparison comparison = new Comparison(
-                locked, added, new LockAdvice(locked, now), new RestoreAdvice(locked, now), classExists, diagnostics);
+                locked,
+                added,
+                lastDraft,
+                () -> conflictsWithDraft = true,
+                new LockAdvice(locked, now),
+                new RestoreAdvice(locked, now),
+                classExists,
+                diagnostics);
         if (!locked.record().equals(now.record())) {
             diagnostics.report(
                     declaration.body().anchor(),

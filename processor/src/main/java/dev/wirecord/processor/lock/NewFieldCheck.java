@@ -27,14 +27,15 @@ final class NewFieldCheck {
      * @param now all fields of the struct, in its order
      */
     void check(List<LockedField> now) {
+        List<FieldDeclaration> fields = owner.declaration().fields();
         for (FieldPair pair : owner.pairs()) {
             if (pair.locked() == null) {
                 checkInLockedVersions(pair);
+                checkLayoutInDraft(now.get(fields.indexOf(pair.declaration())));
             } else if (pair.locked().facts().retired() && !pair.now().facts().retired()) {
                 notes.checkNanDefault(pair.declaration(), pair.now());
             }
         }
-        List<FieldDeclaration> fields = owner.declaration().fields();
         for (int i = 0; i < now.size(); i++) {
             LockedField field = now.get(i);
             if (field.versions().lowest() > comparison.versions().highest()
@@ -106,5 +107,16 @@ final class NewFieldCheck {
                         holder == null
                                 ? comparison.advice().addInNewVersion(pair.declaration(), field, owner)
                                 : "Give it a record that is the same in those versions"));
+    }
+
+    /** Checks as {@link #checkLayout} does for a program that was built with the draft, and may move the tag there. */
+    private void checkLayoutInDraft(LockedField field) {
+        Versions draft = comparison.draft();
+        if (scope.keepsTags() && !draft.isNone()) {
+            Versions reachable = Versions.range(scope.versions().lowest(), draft.highest());
+            if (field.findVarying(field.versions().intersect(reachable)).isPresent()) {
+                comparison.onDraftConflict().run();
+            }
+        }
     }
 }

@@ -90,7 +90,8 @@ public final class WireLock {
         LockedMessage draft =
                 LockedLayouts.clipped(declared, declared.versions().intersect(above(highest)));
         LockedMessage lastDraft = drafts.get(record);
-        LockCheck check = new LockCheck(declared, declaration, classExists);
+        LockCheck check = new LockCheck(
+                declared, declaration, lastDraft == null ? Versions.NONE : lastDraft.versions(), classExists);
         LockedMessage before = updated.get(record);
         if (before != null) {
             // The fields of a draft that has not changed have had their notes.

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,6 +103,21 @@ class DraftVersionTest extends LockFixture {
                 List.of("[LockRenamed] Field Tip is now Gift"),
                 clean(),
                 declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) int gift"));
+    }
+
+    @Test
+    void newTagWithAnotherLayoutInTheDraftGetsANote() throws IOException {
+        String type = "HEADER, flexible = \"0+\"" + DRAFT;
+        String rest = "dev.wirecord.type.TaggedFields rest";
+        JavaFileObject tipped = declare("shop.Order", type, "@KafkaField(tag = 0) Money tip, " + rest);
+        String money = "public record Money(int dollars, @KafkaField(versions = \"%s\") int cents) {}";
+        assertCompiles(clean(), declare("shop.Order", type, rest));
+        String lock = Files.readString(lock());
+
+        assertCompiles(clean(), tipped, source("shop.Money", money.formatted("0+")));
+        Files.writeString(lock(), lock);
+        assertNotes(CHANGED, clean(), tipped, source("shop.Money", money.formatted("1+")));
+        assertCompiles(clean(), tipped, source("shop.Money", money.formatted("1+")));
     }
 
     @Test
