@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import java.util.Collection;
 
 /** What a conversion needs from the class that is being generated. */
 public interface CodeScope {
@@ -16,6 +17,9 @@ public interface CodeScope {
      * @return the method's name, which is based on {@code name}
      */
     String method(String name, TypeName returns, TypeName parameter, CodeBlock body);
+
+    /** Adds an {@code EnumNames} constant, unless the class already has one for these names, and emits its name. */
+    CodeBlock enumNames(Collection<String> names);
 
     /** Emits a scalar constant. */
     CodeBlock literal(Object constant);

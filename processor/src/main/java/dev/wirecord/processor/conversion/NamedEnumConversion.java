@@ -36,7 +36,7 @@ public record NamedEnumConversion(
                 : ConstantConversion.placeholder(javaType, fallback, CodeBlock.of("$S", Placeholders.NAME));
         // An enum from another jar can gain constants that this codec could not read, and that the lock has not seen.
         CodeBlock body = placeholder.toBuilder()
-                .beginControlFlow("if ($L == null)", find(CodeBlock.of("value.name()"), scope))
+                .beginControlFlow("if (!$L.contains(value.name()))", scope.enumNames(names))
                 .addStatement(
                         "throw new $T($S + value.name()$W+ $S)",
                         IllegalArgumentException.class,

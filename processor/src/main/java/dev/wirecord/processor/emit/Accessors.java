@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.ArrayConversion;
@@ -15,6 +16,8 @@ import dev.wirecord.processor.model.StructModel;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -197,6 +200,19 @@ final class Accessors {
     /** Returns the value inside a wrapper, or the result of an adapter. */
     CodeBlock unwrap(UserConversion conversion, CodeBlock value) {
         return conversion.unwrap(value, typeMethods);
+    }
+
+    /** Returns the {@code EnumNames} constant of a field that is one enum name on the wire. */
+    Optional<CodeBlock> enumNames(FieldModel field) {
+        Set<String> constants = field.conversion().logicalType().names();
+        return field.isArray() || field.struct() != null || constants.isEmpty()
+                ? Optional.empty()
+                : Optional.of(typeMethods.enumNames(constants));
+    }
+
+    /** Returns the constants that the emitted expressions use. */
+    List<FieldSpec> fields() {
+        return typeMethods.fields();
     }
 
     /** Returns the methods that the emitted expressions call. */

@@ -69,6 +69,7 @@ public final class CodecEmitter {
                 .addMethods(int32Lists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(accessors.methods())
+                .addFields(accessors.fields())
                 .addTypes(SyntheticRecordEmitter.emit(message))
                 .addMethod(SchemaEmitter.emit(message));
     }

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.CodeScope;
@@ -17,6 +18,7 @@ final class HelperMethods implements CodeScope {
 
     private final Map<String, MethodSpec> methods = new LinkedHashMap<>();
     private final Set<String> taken;
+    private final EnumTables enumTables = new EnumTables();
 
     /** Creates an empty collection whose methods avoid the {@code reserved} names. */
     HelperMethods(Collection<String> reserved) {
@@ -53,6 +55,11 @@ final class HelperMethods implements CodeScope {
     }
 
     @Override
+    public CodeBlock enumNames(Collection<String> names) {
+        return enumTables.of(names);
+    }
+
+    @Override
     public CodeBlock literal(Object constant) {
         return Literals.of(constant);
     }
@@ -64,6 +71,11 @@ final class HelperMethods implements CodeScope {
 
     List<MethodSpec> all() {
         return List.copyOf(methods.values());
+    }
+
+    /** Returns the constants that the methods use. */
+    List<FieldSpec> fields() {
+        return enumTables.fields();
     }
 
     /** Emits {@code body} with a handler for the unchecked exception {@code e}. */

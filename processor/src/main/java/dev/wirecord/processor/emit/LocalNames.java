@@ -21,7 +21,8 @@ final class LocalNames {
         scope = new UniqueNames(
                 Stream.concat(TAKEN.stream(), struct.components().stream()).toList(), "Value");
         for (String component : struct.components()) {
-            byComponent.put(component, TAKEN.contains(component) ? scope.claim(component) : component);
+            boolean clashes = TAKEN.contains(component) || component.startsWith(EnumTables.PREFIX);
+            byComponent.put(component, clashes ? scope.claim(component) : component);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Emits the methods that read a struct, or an array of it, in the versions of one span. */
 final class ReadEmitter {
@@ -201,7 +202,9 @@ final class ReadEmitter {
 
     private CodeBlock encoded(FieldModel field, boolean compact, boolean nullable, MethodBody body) {
         if (field.struct() == null) {
-            return scalars(field, compact, nullable);
+            return (compact ? accessors.enumNames(field) : Optional.<CodeBlock>empty())
+                    .map(table -> CodeBlock.of("$L.read$L(in)", table, Encodings.prefix(false, nullable)))
+                    .orElseGet(() -> scalars(field, compact, nullable));
         }
         return field.isArray() ? structs(field, Encodings.prefix(compact, nullable), body) : struct(field, body);
     }

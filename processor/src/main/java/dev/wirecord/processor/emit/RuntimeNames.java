@@ -14,6 +14,7 @@ final class RuntimeNames {
     static final ClassName INPUT = io("Input");
     static final ClassName OUTPUT = io("Output");
     static final ClassName BIG_ENDIAN = io("BigEndian");
+    static final ClassName ENUM_NAMES = io("EnumNames");
     static final ClassName ARRAY_READER = io("ArrayReader");
     static final ClassName ARRAY_WRITER = io("ArrayWriter");
 

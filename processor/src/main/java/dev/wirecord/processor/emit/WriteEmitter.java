@@ -9,6 +9,7 @@ import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.ScalarType;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Emits the methods that write a struct, or an array of it, in the versions of one span. */
 final class WriteEmitter {
@@ -186,6 +187,10 @@ final class WriteEmitter {
                                     "at",
                                     value))
                     : array(field, value, compact);
+        }
+        Optional<CodeBlock> enumNames = compact ? accessors.enumNames(field) : Optional.empty();
+        if (enumNames.isPresent()) {
+            return statement("at = $L.put(out, at, $L)", enumNames.get(), value);
         }
         return switch (field.carrier()) {
             case STRUCT -> struct(field, notNull(field, value), body);

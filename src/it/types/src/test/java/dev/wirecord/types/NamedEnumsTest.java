@@ -7,7 +7,9 @@ import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.MessageType;
@@ -15,8 +17,10 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.support.Allocation;
 import dev.wirecord.type.OpenEnum;
 import java.time.DayOfWeek;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +50,51 @@ class NamedEnumsTest {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Counts(Map<OpenEnum<Status>, Byte> counts) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Shift(
+            DayOfWeek day,
+            // The codec has a constant with this name.
+            Optional<DayOfWeek> ENUM_NAMES_1,
+            OpenEnum<Color> color,
+            String worker,
+            @KafkaField(tag = 0, defaultValue = "MONDAY") DayOfWeek swap) {}
+
+    record Slot(DayOfWeek day) {}
+
+    record Hour(int day) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Plan(List<Slot> slots, List<Hour> hours) {}
+
+    @Test
+    void aCompactNameIsACompactString() {
+        assertBytes(
+                "07 465249444159 00 02 58 1f" + "61".repeat(30) + "01 00 07 07 53554e444159",
+                new Shift(DayOfWeek.FRIDAY, Optional.empty(), OpenEnum.unknown("X"), "a".repeat(30), DayOfWeek.SUNDAY),
+                0);
+    }
+
+    @Test
+    void anErrorAfterACompactNameHasItsOwnField() {
+        Shift shift = new Shift(
+                DayOfWeek.FRIDAY, Optional.empty(), OpenEnum.of(Color.RED), "a".repeat(40_000), DayOfWeek.SUNDAY);
+
+        assertEquals("worker", invalid(shift, 0).fieldPath().orElseThrow());
+    }
+
+    @Test
+    void aCompactNameAllocatesNoMoreThanANumber() {
+        long names = allocated(new Plan(Collections.nCopies(1000, new Slot(DayOfWeek.WEDNESDAY)), List.of()));
+        long numbers = allocated(new Plan(List.of(), Collections.nCopies(1000, new Hour(3))));
+
+        assertTrue(names < 1.5 * numbers, names + " bytes for names, and " + numbers + " for numbers");
+    }
+
+    private static long allocated(Plan plan) {
+        byte[] bytes = codec(Plan.class).encodeWithVersion(plan, 0);
+        return Allocation.of(() -> codec(Plan.class).decodeWithVersion(bytes));
+    }
 
     @Test
     void anEnumWithoutCodesIsItsName() {
