@@ -83,21 +83,21 @@ public sealed interface TimeFormat {
                 new OfStruct<Instant>(
                         TimeSyntax.TIMESTAMP,
                         TimeText::parseInstant,
-                        DateTimeFormatter.ISO_INSTANT::format,
+                        TimeText::formatInstant,
                         parts -> TimeConversions.toInstant(longAt(parts, 0), intAt(parts, 1)),
                         time -> List.of(time.getEpochSecond(), time.getLong(ChronoField.NANO_OF_SECOND)));
             case LOCAL_DATE_TIME ->
                 new OfStruct<LocalDateTime>(
                         TimeSyntax.LOCAL_TIMESTAMP,
-                        LocalDateTime::parse,
-                        DateTimeFormatter.ISO_LOCAL_DATE_TIME::format,
+                        TimeText::parseLocalDateTime,
+                        TimeText::formatLocalDateTime,
                         parts -> TimeConversions.toLocalDateTime(longAt(parts, 0), intAt(parts, 1)),
                         time -> List.of(time.toEpochSecond(ZoneOffset.UTC), time.getLong(ChronoField.NANO_OF_SECOND)));
             case OFFSET_DATE_TIME ->
                 new OfStruct<OffsetDateTime>(
                         TimeSyntax.TIMESTAMP,
-                        OffsetDateTime::parse,
-                        DateTimeFormatter.ISO_OFFSET_DATE_TIME::format,
+                        TimeText::parseOffsetDateTime,
+                        TimeText::formatOffsetDateTime,
                         parts -> TimeConversions.toOffsetDateTime(longAt(parts, 0), intAt(parts, 1), intAt(parts, 2)),
                         time -> List.of(
                                 time.toEpochSecond(), (long) time.getNano(), time.getLong(ChronoField.OFFSET_SECONDS)));

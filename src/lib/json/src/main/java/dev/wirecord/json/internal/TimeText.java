@@ -12,11 +12,14 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
+import org.jspecify.annotations.Nullable;
 
 /** Parses and formats ISO 8601 text, and explains why text that looks like a time does not fit a field. */
 final class TimeText {
 
     private static final int NANOS_PER_MILLI = 1_000_000;
+    private static final String LAYOUT = "0000-00-00T00:00:00.000000000";
+    private static final int SECONDS_END = LAYOUT.indexOf('.');
 
     private TimeText() {}
 
@@ -28,19 +31,16 @@ final class TimeText {
         }
         String iso = text.charAt(10) == ' ' ? text.substring(0, 10) + "T" + text.substring(11) : text;
         char sign = iso.charAt(length - 5);
-        return (sign == '+' || sign == '-') && matches(iso.substring(length - 4), "0000")
+        return (sign == '+' || sign == '-') && matchesAt(iso, length - 4, "0000")
                 ? iso.substring(0, length - 2) + ":" + iso.substring(length - 2)
                 : iso;
     }
 
     /** Parses a date and time with any offset. */
     static Instant parseInstant(String text) {
-        try {
-            if (matches(text, "0000-00-00T00:00:00.000Z") || matches(text, "0000-00-00T00:00:00Z")) {
-                return parseUtc(text);
-            }
-        } catch (DateTimeException e) {
-            // The JDK also accepts 24:00 and leap seconds.
+        OffsetDateTime common = parseCommon(text);
+        if (common != null) {
+            return common.toInstant();
         }
         try {
             return Instant.parse(text);
@@ -50,12 +50,54 @@ final class TimeText {
         }
     }
 
-    // The JDK's general parser would take most of the time of a small value.
-    private static Instant parseUtc(String text) {
-        int millis = text.charAt(19) == '.' ? number(text, 20, 23) : 0;
-        return parseDatePart(text)
-                .atTime(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19), millis * NANOS_PER_MILLI)
-                .toInstant(ZoneOffset.UTC);
+    static OffsetDateTime parseOffsetDateTime(String text) {
+        OffsetDateTime common = parseCommon(text);
+        return common != null ? common : OffsetDateTime.parse(text);
+    }
+
+    static LocalDateTime parseLocalDateTime(String text) {
+        LocalDateTime common = parseCommon(text, text.length());
+        return common != null ? common : LocalDateTime.parse(text);
+    }
+
+    /**
+     * Parses the layout of RFC 3339, and returns null for all other text. The JDK's general parser would take most of the
+     * time of a small value.
+     */
+    private static @Nullable OffsetDateTime parseCommon(String text) {
+        boolean isUtc = text.endsWith("Z");
+        int end = text.length() - (isUtc ? "Z" : "+00:00").length();
+        if (!isUtc && !matchesAt(text, end, "+00:00") && !matchesAt(text, end, "-00:00")) {
+            return null;
+        }
+        LocalDateTime time = parseCommon(text, end);
+        try {
+            return time == null ? null : time.atOffset(isUtc ? ZoneOffset.UTC : parseOffset(text, end));
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    private static ZoneOffset parseOffset(String text, int at) {
+        int sign = text.charAt(at) == '-' ? -1 : 1;
+        return ZoneOffset.ofHoursMinutes(sign * number(text, at + 1, at + 3), sign * number(text, at + 4, at + 6));
+    }
+
+    /** Parses a date and a time with seconds up to {@code end}, and returns null for all other text. */
+    private static @Nullable LocalDateTime parseCommon(String text, int end) {
+        if (end < SECONDS_END || end == SECONDS_END + 1 || end > LAYOUT.length() || !matchesAt(text, 0, LAYOUT, end)) {
+            return null;
+        }
+        int nanos = number(text, SECONDS_END + 1, end);
+        for (int i = end; i < LAYOUT.length(); i++) {
+            nanos *= 10;
+        }
+        try {
+            return parseDatePart(text).atTime(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19), nanos);
+        } catch (DateTimeException e) {
+            // The JDK's parser for instants also accepts 24:00 and leap seconds.
+            return null;
+        }
     }
 
     static long parseEpochMillis(String text) {
@@ -86,11 +128,16 @@ final class TimeText {
 
     /** Returns whether the text has the layout, in which 0 stands for any digit. */
     private static boolean matches(String text, String layout) {
-        if (text.length() != layout.length()) {
-            return false;
-        }
-        for (int i = 0; i < layout.length(); i++) {
-            char c = text.charAt(i);
+        return text.length() == layout.length() && matchesAt(text, 0, layout);
+    }
+
+    private static boolean matchesAt(String text, int at, String layout) {
+        return at >= 0 && matchesAt(text, at, layout, layout.length());
+    }
+
+    private static boolean matchesAt(String text, int at, String layout, int length) {
+        for (int i = 0; i < length; i++) {
+            char c = text.charAt(at + i);
             if (layout.charAt(i) == '0' ? c < '0' || c > '9' : c != layout.charAt(i)) {
                 return false;
             }
@@ -98,16 +145,45 @@ final class TimeText {
         return true;
     }
 
-    private static int number(String text, int from, int to) {
-        return Integer.parseInt(text, from, to, 10);
+    private static int number(String digits, int from, int to) {
+        int number = 0;
+        for (int i = from; i < to; i++) {
+            number = 10 * number + (digits.charAt(i) - '0');
+        }
+        return number;
+    }
+
+    static String formatMillis(long epochMillis) {
+        return formatInstant(Instant.ofEpochMilli(epochMillis));
     }
 
     /** Formats as {@link Instant#toString} does, but without the JDK's slower general formatter. */
-    static String formatMillis(long epochMillis) {
-        int millis = Math.floorMod(epochMillis, 1000);
-        LocalDateTime time =
-                LocalDateTime.ofEpochSecond(Math.floorDiv(epochMillis, 1000), millis * NANOS_PER_MILLI, ZoneOffset.UTC);
-        return time + (epochMillis % 60_000 == 0 ? ":00Z" : "Z");
+    static String formatInstant(Instant time) {
+        // The first and the last year of an instant are no local dates.
+        if (Math.abs(time.getEpochSecond()) > Long.MAX_VALUE / 1000) {
+            return time.toString();
+        }
+        return withSeconds(LocalDateTime.ofEpochSecond(time.getEpochSecond(), time.getNano(), ZoneOffset.UTC)) + "Z";
+    }
+
+    /** Formats as {@link DateTimeFormatter#ISO_OFFSET_DATE_TIME} does, but faster. */
+    static String formatOffsetDateTime(OffsetDateTime time) {
+        return formatLocalDateTime(time.toLocalDateTime()) + time.getOffset().getId();
+    }
+
+    /** Formats as {@link DateTimeFormatter#ISO_LOCAL_DATE_TIME} does, but faster. */
+    static String formatLocalDateTime(LocalDateTime time) {
+        String text = withSeconds(time);
+        int end = text.length();
+        boolean hasFraction = text.indexOf('.') >= 0;
+        while (hasFraction && text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    private static String withSeconds(LocalDateTime time) {
+        return time.getSecond() == 0 && time.getNano() == 0 ? time + ":00" : time.toString();
     }
 
     /** Parses a date and time with an offset and an optional zone, which must agree. */
