@@ -73,7 +73,7 @@ public final class BodyEncoder {
     }
 
     private Body encode(JsonSource json, Versions range, Mode mode, boolean convertsJackson) {
-        Versions usable = WriteRanges.usable(forms.schema(), range);
+        Versions usable = WriteRanges.usable(forms, range);
         int version = VersionScan.choose(forms, json, usable);
         try {
             return write(json, version, mode);

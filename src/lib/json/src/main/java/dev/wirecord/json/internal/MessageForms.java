@@ -1,6 +1,7 @@
 package dev.wirecord.json.internal;
 
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A schema and its JSON forms, which are created on the first use of a version. Thread-safe. */
 public final class MessageForms {
+
+    final Versions draft;
 
     private final MessageSchema schema;
     private final Map<Integer, StructForm> bodies = new ConcurrentHashMap<>();
@@ -21,6 +24,7 @@ public final class MessageForms {
 
     public MessageForms(MessageSchema schema) {
         this.schema = schema;
+        this.draft = WriteRanges.draft(schema);
     }
 
     public MessageSchema schema() {

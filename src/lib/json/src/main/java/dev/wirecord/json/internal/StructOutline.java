@@ -47,6 +47,9 @@ public final class StructOutline {
 
     final Versions flexible;
 
+    /** Whether the struct, at every depth, has the same fields and layout in all versions, and so never limits them. */
+    final boolean isUniform;
+
     static StructOutline of(MessageSchema message) {
         return new StructOutline(message, message.body(), new IdentityHashMap<>());
     }
@@ -73,6 +76,16 @@ public final class StructOutline {
             }
         }
         JsonNames.indexes(schema).forEach((name, index) -> byName.put(name, fields.get(index)));
+        Versions all = message.versions();
+        this.isUniform = flexible.contains(all) && fields.stream().allMatch(field -> isUniform(field, all));
+    }
+
+    private static boolean isUniform(Field field, Versions all) {
+        FieldSchema schema = field.schema();
+        return schema.versions().contains(all)
+                && (schema.nullable().isNone() || schema.nullable().contains(all))
+                && !schema.hasTag()
+                && (field.struct() == null || field.struct().isUniform);
     }
 
     private static boolean limitsVersionIfOmitted(FieldSchema field, Versions all) {

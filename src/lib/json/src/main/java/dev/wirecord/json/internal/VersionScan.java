@@ -104,6 +104,10 @@ final class VersionScan {
             limits.require(scope, schema.nullable());
             return !isNullByDefault;
         }
+        if (!comparesDefault && (field.struct() == null || field.struct().isUniform)) {
+            parser.skipChildren();
+            return true;
+        }
         if (schema.type() instanceof ArrayType) {
             return elements(field, scope) || isNullByDefault;
         }

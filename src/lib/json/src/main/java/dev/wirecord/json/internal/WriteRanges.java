@@ -24,10 +24,16 @@ public final class WriteRanges {
 
     /** Returns the last version of a range that may be written. An open range excludes a draft, unless it starts there. */
     public static int highest(MessageSchema message, Versions range) {
+        return highest(message, draft(message), range);
+    }
+
+    static Versions draft(MessageSchema message) {
+        return MessageAbout.draft(message.about()).orElse(Versions.NONE);
+    }
+
+    private static int highest(MessageSchema message, Versions draft, Versions range) {
         int highest = Math.min(range.highest(), message.versions().highest());
-        boolean excludesDraft = range.isOpen()
-                && range.lowest() < highest
-                && MessageAbout.draft(message.about()).orElse(Versions.NONE).contains(highest);
+        boolean excludesDraft = range.isOpen() && range.lowest() < highest && draft.contains(highest);
         return excludesDraft ? highest - 1 : highest;
     }
 
@@ -42,13 +48,14 @@ public final class WriteRanges {
     }
 
     /** Returns the closed range of the versions that may be written. */
-    static Versions usable(MessageSchema message, Versions range) {
+    static Versions usable(MessageForms forms, Versions range) {
+        MessageSchema message = forms.schema();
         Versions all = message.versions();
         // Clipping the start would silently change the bytes of every value.
         if (range.isNone() || !all.contains(range.lowest()) || !(range.isOpen() || all.contains(range))) {
             throw new UnsupportedVersionException(
                     message.name() + " does not support the version range " + range + ": it has versions " + all);
         }
-        return Versions.range(range.lowest(), highest(message, range));
+        return Versions.range(range.lowest(), highest(message, forms.draft, range));
     }
 }
