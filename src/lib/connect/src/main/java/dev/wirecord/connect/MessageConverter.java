@@ -2,12 +2,11 @@ package dev.wirecord.connect;
 
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.explain.FieldValues;
-import dev.wirecord.explain.ValueReader;
 import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.BodyEncoder;
 import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.json.internal.JsonSource;
+import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
@@ -26,6 +25,7 @@ final class MessageConverter {
     private final Versions writeVersions;
     private final Mapping mapping;
     private final SourceValues source;
+    private final BodyDecoder decoder;
     private final BodyEncoder encoder;
 
     MessageConverter(ConverterConfig config) {
@@ -34,6 +34,7 @@ final class MessageConverter {
         mapping = new SinkMappings(message, config).body();
         MessageForms forms = new MessageForms(message);
         source = new SourceValues(forms, config);
+        decoder = new BodyDecoder(forms, JsonStyle.WIRE);
         encoder = new BodyEncoder(forms, MissingFields.VERSIONED);
     }
 
@@ -42,18 +43,17 @@ final class MessageConverter {
             throw new MalformedMessageException(
                     "expected the int16 version prefix of " + message.name(), 0, stored.length);
         }
-        ByteBuffer buffer = ByteBuffer.wrap(stored);
-        int version = buffer.getShort();
+        int version = ByteBuffer.wrap(stored).getShort();
         if (!message.versions().contains(version)) {
             throw new UnsupportedVersionException(message.name() + " has versions " + message.versions()
                     + ", but the data has version " + version
                     + "; the schema file is outdated, or the data is from another serializer");
         }
-        FieldValues values = ValueReader.read(message, version, buffer, BodyDecoder.NO_COUNT_LIMITS);
+        BodyDecoder.Values values = decoder.readStored(stored, version);
         try {
-            Struct struct = (Struct) Objects.requireNonNull(mapping.convert(values));
+            Struct struct = (Struct) Objects.requireNonNull(mapping.convert(values.body()));
             // A tag may not exist in the versions below the one that it was read in.
-            if (mapping.schema().field(JsonNames.VERSION) != null && UnknownTags.areIn(values)) {
+            if (values.hasUnknownTags() && mapping.schema().field(JsonNames.VERSION) != null) {
                 struct.put(JsonNames.VERSION, version);
             }
             return new SchemaAndValue(mapping.schema(), struct);

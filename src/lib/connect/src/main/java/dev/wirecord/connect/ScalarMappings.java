@@ -1,18 +1,19 @@
 package dev.wirecord.connect;
 
 import dev.wirecord.codec.Conversions;
-import dev.wirecord.explain.FieldValues;
 import dev.wirecord.json.internal.DecimalText;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
-import dev.wirecord.type.LongText;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
@@ -37,7 +38,7 @@ final class ScalarMappings {
         Kind kind = LogicalType.of(field).kind();
         return switch (kind.category()) {
             case ENUM -> enumName(field);
-            case TEXT -> new ScalarMapping(SchemaBuilder.string(), wire -> LongText.fromWire((ByteBuffer) wire));
+            case TEXT -> new ScalarMapping(SchemaBuilder.string(), wire -> wire);
             case FLOAT32 -> new ScalarMapping(SchemaBuilder.float32(), wire -> Conversions.toFloat((Double) wire));
             case DECIMAL -> decimal();
             case TIME -> TimeMappings.of(kind, truncatesToMillis);
@@ -48,9 +49,9 @@ final class ScalarMappings {
     private static ScalarMapping plain(ScalarType type) {
         return switch (type) {
             case BOOL -> new ScalarMapping(SchemaBuilder.bool(), wire -> wire);
-            case INT8 -> new ScalarMapping(SchemaBuilder.int8(), wire -> wire);
-            case INT16 -> new ScalarMapping(SchemaBuilder.int16(), wire -> wire);
-            case UINT16, INT32 -> new ScalarMapping(SchemaBuilder.int32(), wire -> wire);
+            case INT8 -> new ScalarMapping(SchemaBuilder.int8(), wire -> ((Long) wire).byteValue());
+            case INT16 -> new ScalarMapping(SchemaBuilder.int16(), wire -> ((Long) wire).shortValue());
+            case UINT16, INT32 -> new ScalarMapping(SchemaBuilder.int32(), wire -> ((Long) wire).intValue());
             case UINT32, INT64 -> new ScalarMapping(SchemaBuilder.int64(), wire -> wire);
             case FLOAT64 -> new ScalarMapping(SchemaBuilder.float64(), wire -> wire);
             case STRING, UUID -> new ScalarMapping(SchemaBuilder.string(), Object::toString);
@@ -61,11 +62,11 @@ final class ScalarMappings {
 
     private static ScalarMapping enumName(FieldSchema field) {
         LogicalType type = LogicalType.of(field);
+        Set<String> names = Set.copyOf(type.names());
         boolean isClosed = ValidValues.isClosedEnum(field);
         return new ScalarMapping(SchemaBuilder.string(), wire -> {
             String name = wire instanceof Number code ? type.codes().get(code.intValue()) : (String) wire;
-            if (isClosed
-                    && (wire instanceof Number ? name == null : !type.names().contains(name))) {
+            if (isClosed && (wire instanceof Number ? name == null : !names.contains(name))) {
                 throw new IllegalArgumentException("unknown enum value " + wire + "; the schema file may be outdated");
             }
             return name == null ? wire.toString() : name;
@@ -88,11 +89,8 @@ final class ScalarMappings {
     }
 
     private static BigDecimal decimal(Object wire) {
-        return Conversions.toDecimal((Integer) part(wire, "Scale"), bytes((ByteBuffer) part(wire, "Unscaled")));
-    }
-
-    private static Object part(Object struct, String name) {
-        return ((FieldValues) struct).get(name);
+        List<Object> parts = ((StructValues) wire).parts();
+        return Conversions.toDecimal(((Long) parts.get(0)).intValue(), bytes((ByteBuffer) parts.get(1)));
     }
 
     static byte[] bytes(ByteBuffer buffer) {

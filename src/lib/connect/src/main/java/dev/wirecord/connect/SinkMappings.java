@@ -1,7 +1,7 @@
 package dev.wirecord.connect;
 
-import dev.wirecord.explain.FieldValues;
 import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
@@ -107,7 +107,7 @@ final class SinkMappings {
         if (type.absent().isEmpty()) {
             return mapping;
         }
-        Object absent = DefaultValues.parse((ScalarType) field.type(), type.absent());
+        Object absent = Mapping.wireValue(DefaultValues.parse((ScalarType) field.type(), type.absent()));
         return new Mapping(mapping.schema(), wire -> wire.equals(absent) ? null : mapping.convert(wire));
     }
 
@@ -123,15 +123,18 @@ final class SinkMappings {
         }
         FieldSchema content = struct.fields().get(0);
         Mapping mapping = field(content, /* isForcedOptional= */ true);
-        return new Mapping(mapping.schema(), wire -> mapping.convert(((FieldValues) wire).get(content.name())));
+        return new Mapping(mapping.schema(), wire -> mapping.convert(((StructValues) wire).get(0)));
     }
 
     private Mapping array(FieldSchema field, boolean isOptional) {
         Mapping element = single(field, /* isOptional= */ false);
         return new Mapping(Mapping.build(SchemaBuilder.array(element.schema()), isOptional), wire -> {
-            List<Object> elements = new ArrayList<>();
+            List<?> wires = (List<?>) wire;
+            List<Object> elements = new ArrayList<>(wires.size());
             try {
-                ((List<?>) wire).forEach(each -> elements.add(element.convert(each)));
+                for (Object each : wires) {
+                    elements.add(element.convert(each));
+                }
             } catch (RuntimeException e) {
                 throw FieldException.in("[" + elements.size() + "]", e);
             }
@@ -178,14 +181,14 @@ final class SinkMappings {
         Map<Object, Object> map = keys.schema().type() == Schema.Type.BYTES ? new TreeMap<>() : new LinkedHashMap<>();
         try {
             for (Object each : entries) {
-                FieldValues entry = (FieldValues) each;
-                Object converted = Objects.requireNonNull(keys.convert(entry.get("Key")), "a map key must not be null");
+                StructValues entry = (StructValues) each;
+                Object converted = Objects.requireNonNull(keys.convert(entry.get(0)), "a map key must not be null");
                 // Arrays compare by identity, so they cannot be looked up.
                 Object key = converted instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : converted;
                 if (map.containsKey(key)) {
                     throw new IllegalArgumentException("duplicate map key");
                 }
-                map.put(key, values.convert(entry.get("Value")));
+                map.put(key, values.convert(entry.get(1)));
             }
         } catch (RuntimeException e) {
             throw FieldException.in("[" + map.size() + "]", e);

@@ -1,7 +1,7 @@
 package dev.wirecord.connect;
 
-import dev.wirecord.explain.FieldValues;
 import dev.wirecord.json.internal.JsonNames;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
@@ -10,11 +10,8 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -33,13 +30,11 @@ final class StructConversion {
     /** A field, with the wire value that it has in records that lack it. */
     static final class Member {
 
-        private final String name;
         private final String column;
         private final Mapping mapping;
         private final @Nullable Object fallback;
 
         Member(FieldSchema field, Mapping mapping) {
-            this.name = field.name();
             this.column = JsonNames.of(field);
             this.mapping = mapping;
             this.fallback = validDefault(field, mapping);
@@ -61,14 +56,19 @@ final class StructConversion {
                 return null;
             }
             if (field.type() instanceof StructSchema struct) {
-                Map<String, Object> parts = new HashMap<>();
-                struct.fields().forEach(part -> parts.put(part.name(), wireDefault(part)));
-                return new FieldValues(parts, Collections.emptySortedMap());
+                StructValues parts = new StructValues(struct.fields().size());
+                for (int i = 0; i < struct.fields().size(); i++) {
+                    parts.set(i, wireDefault(struct.fields().get(i)));
+                }
+                return parts;
             }
             if (field.type() instanceof ArrayType) {
                 return List.of();
             }
-            return field.type() == ScalarType.BYTES ? ByteBuffer.allocate(0) : field.scalarDefault();
+            if (LogicalType.of(field).kind().isText()) {
+                return "";
+            }
+            return field.type() == ScalarType.BYTES ? ByteBuffer.allocate(0) : Mapping.wireValue(field.scalarDefault());
         }
     }
 
@@ -94,7 +94,7 @@ final class StructConversion {
     }
 
     Struct convert(Object wire) {
-        FieldValues values = (FieldValues) wire;
+        StructValues values = (StructValues) wire;
         if (type.kind() == Kind.UNION) {
             requireOneCase(values);
         }
@@ -103,9 +103,7 @@ final class StructConversion {
             Member member = members.get(i);
             try {
                 if (fields[i] != null) {
-                    struct.put(
-                            fields[i],
-                            member.mapping.convert(values.fields().getOrDefault(member.name, member.fallback)));
+                    struct.put(fields[i], member.mapping.convert(values.getOrDefault(i, member.fallback)));
                 }
             } catch (RuntimeException e) {
                 throw FieldException.in(member.column, e);
@@ -121,17 +119,19 @@ final class StructConversion {
     }
 
     /** Returns the name of the case's field, or the code of an unknown case. */
-    private String caseName(FieldValues union) {
-        return members.stream()
-                .filter(member -> union.get(member.name) != null)
-                .map(member -> member.column)
+    private String caseName(StructValues union) {
+        return setCases(union)
+                .mapToObj(index -> members.get(index).column)
                 .findFirst()
                 .orElseGet(() -> union.unknownTags().firstKey().toString());
     }
 
-    private void requireOneCase(FieldValues union) {
-        long cases = union.fields().values().stream().filter(Objects::nonNull).count()
-                + union.unknownTags().size();
+    private IntStream setCases(StructValues union) {
+        return IntStream.range(0, members.size()).filter(index -> union.get(index) != null);
+    }
+
+    private void requireOneCase(StructValues union) {
+        long cases = setCases(union).count() + union.unknownTags().size();
         if (cases != 1) {
             throw new IllegalArgumentException(
                     "exactly one case of " + schema.name() + " must be set, but found " + cases);

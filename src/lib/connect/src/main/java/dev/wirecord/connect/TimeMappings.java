@@ -2,7 +2,7 @@ package dev.wirecord.connect;
 
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.codec.TimeConversions;
-import dev.wirecord.explain.FieldValues;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.json.internal.TimeFormat;
 import dev.wirecord.logical.LogicalType.Kind;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class TimeMappings {
             case EPOCH_DAYS ->
                 new ScalarMapping(
                         org.apache.kafka.connect.data.Date.builder(),
-                        wire -> new Date(TimeUnit.DAYS.toMillis((Integer) wire)));
+                        wire -> new Date(TimeUnit.DAYS.toMillis((Long) wire)));
             case TIME_NANOS ->
                 truncatesToMillis ? new ScalarMapping(Time.builder(), TimeMappings::timeOfDay) : text(kind);
             case INSTANT, LOCAL_DATE_TIME ->
@@ -58,8 +58,7 @@ final class TimeMappings {
         TimeFormat format = TimeFormat.of(kind);
         return new ScalarMapping(
                 SchemaBuilder.string(),
-                wire -> format.format(
-                        wire instanceof FieldValues struct ? kind.parts(struct.fields()) : List.of(wire)));
+                wire -> format.format(wire instanceof StructValues struct ? struct.parts() : List.of(wire)));
     }
 
     private static Date timeOfDay(Object wire) {
@@ -68,8 +67,8 @@ final class TimeMappings {
     }
 
     private static Date timestamp(Object wire) {
-        FieldValues struct = (FieldValues) wire;
-        return truncate(TimeConversions.toInstant((Long) struct.get("Seconds"), (Integer) struct.get("Nanos")));
+        List<Object> parts = ((StructValues) wire).parts();
+        return truncate(TimeConversions.toInstant((Long) parts.get(0), ((Long) parts.get(1)).intValue()));
     }
 
     private static Date truncate(Instant instant) {

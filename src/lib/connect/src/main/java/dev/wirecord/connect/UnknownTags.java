@@ -3,7 +3,7 @@ package dev.wirecord.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.wirecord.explain.FieldValues;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
@@ -41,7 +41,7 @@ final class UnknownTags {
         Schema schema = hasEntries ? SchemaBuilder.array(ENTRY).optional().build() : MAP;
         return new Mapping(schema, struct -> {
             Map<Integer, byte[]> tags = new TreeMap<>();
-            ((FieldValues) struct).unknownTags().forEach((tag, data) -> tags.put(tag, ScalarMappings.bytes(data)));
+            ((StructValues) struct).unknownTags().forEach((tag, data) -> tags.put(tag, ScalarMappings.bytes(data)));
             return tags.isEmpty() ? null : hasEntries ? entries(tags) : tags;
         });
     }
@@ -50,15 +50,6 @@ final class UnknownTags {
         return tags.entrySet().stream()
                 .map(tag -> new Struct(ENTRY).put("key", tag.getKey()).put("value", tag.getValue()))
                 .toList();
-    }
-
-    /** Returns whether a wire value has unknown tags at any depth. */
-    static boolean areIn(@Nullable Object wire) {
-        if (wire instanceof FieldValues struct) {
-            return !struct.unknownTags().isEmpty()
-                    || struct.fields().values().stream().anyMatch(UnknownTags::areIn);
-        }
-        return wire instanceof List<?> elements && elements.stream().anyMatch(UnknownTags::areIn);
     }
 
     /** Converts a source's tags in either form. */

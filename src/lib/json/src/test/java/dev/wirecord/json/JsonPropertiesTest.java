@@ -12,13 +12,21 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueReader;
+import dev.wirecord.json.internal.BodyDecoder;
+import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.JsonTexts;
 import dev.wirecord.json.internal.JsonWriter;
+import dev.wirecord.json.internal.MessageForms;
+import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.json.internal.VisibleText;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.StructSchema;
 import dev.wirecord.support.Seeds;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,6 +116,50 @@ class JsonPropertiesTest {
             rejected += decoded.isEmpty() ? 1 : 0;
         }
         assertTrue(rejected > VALUES / 2 && rejected < VALUES * 3.5, rejected + " rejected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theWireValuesForConnectAreThoseOfTheSchemaWalk(int version) {
+        BodyDecoder decoder = new BodyDecoder(new MessageForms(codec.schema()), JsonStyle.WIRE);
+        StructSchema body = codec.schema().body();
+        for (int seed = 0; seed < VALUES * 4; seed++) {
+            Random random = new Random(seed);
+            byte[] stored = codec.encodeWithVersion(Everything.random(random), version);
+            byte[] damaged = Arrays.copyOf(stored, seed % 8 == 0 ? random.nextInt(3, stored.length) : stored.length);
+            damaged[random.nextInt(2, damaged.length)] = (byte) random.nextInt();
+            ByteBuffer buffer = ByteBuffer.wrap(damaged, 2, damaged.length - 2);
+
+            assertEquals(
+                    unlessRejected(() -> plain(
+                            body, ValueReader.read(codec.schema(), version, buffer, BodyDecoder.NO_COUNT_LIMITS))),
+                    unlessRejected(() ->
+                            plain(body, decoder.readStored(damaged, version).body())),
+                    "seed " + seed);
+        }
+    }
+
+    /** Converts the result of either reader to nested lists, with every integer as a long and all text as bytes. */
+    private static Object plain(StructSchema struct, Object wire) {
+        if (wire instanceof List<?> elements) {
+            return elements.stream().map(element -> plain(struct, element)).toList();
+        }
+        if (wire instanceof String text) {
+            return StandardCharsets.UTF_8.encode(text);
+        }
+        if (!(wire instanceof FieldValues) && !(wire instanceof StructValues)) {
+            return wire instanceof Number number && !(wire instanceof Double) ? (Object) number.longValue() : wire;
+        }
+        List<Object> parts = new ArrayList<>();
+        for (FieldSchema field : struct.fields()) {
+            parts.add(plain(
+                    field.struct(),
+                    wire instanceof FieldValues walked
+                            ? walked.fields().getOrDefault(field.name(), "missing")
+                            : ((StructValues) wire).getOrDefault(parts.size(), "missing")));
+        }
+        parts.add(wire instanceof FieldValues walked ? walked.unknownTags() : ((StructValues) wire).unknownTags());
+        return parts;
     }
 
     @Test

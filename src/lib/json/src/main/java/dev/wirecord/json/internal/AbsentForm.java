@@ -53,6 +53,11 @@ final class AbsentForm extends Form {
     }
 
     @Override
+    Object read(Decoding bytes) {
+        return inner.read(bytes);
+    }
+
+    @Override
     String expected() {
         return inner.expected() + ", or null";
     }

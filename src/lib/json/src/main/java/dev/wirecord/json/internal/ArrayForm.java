@@ -87,6 +87,16 @@ final class ArrayForm extends Form {
     }
 
     @Override
+    Object read(Decoding bytes) {
+        int count = readLength(bytes.in);
+        List<@Nullable Object> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(element.read(bytes));
+        }
+        return elements;
+    }
+
+    @Override
     String expected() {
         return "an array of " + elementName;
     }

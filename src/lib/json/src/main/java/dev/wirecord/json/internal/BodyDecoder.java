@@ -8,7 +8,7 @@ import dev.wirecord.io.ReadLimits;
 import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 
-/** Converts the bytes of a message to one line of JSON. Immutable and thread-safe. */
+/** Converts the bytes of a message to one line of JSON, or to its wire values. Immutable and thread-safe. */
 public final class BodyDecoder {
 
     /** Writers have no element limit, and a stored value must stay readable. */
@@ -16,9 +16,17 @@ public final class BodyDecoder {
             ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
     private static final int MAX_RETAINED_CHARS = 16 * 1024;
+    private static final char[] NO_CHARS = {};
 
     // No user code runs during a conversion, so a thread never needs two.
     private static final ThreadLocal<char[]> BUFFERS = ThreadLocal.withInitial(() -> new char[256]);
+
+    /**
+     * The wire values of a message.
+     *
+     * @param hasUnknownTags whether there are tagged fields that the schema lacks, at any depth
+     */
+    public record Values(StructValues body, boolean hasUnknownTags) {}
 
     private final MessageForms forms;
     private final JsonStyle style;
@@ -69,6 +77,20 @@ public final class BodyDecoder {
         int version = version(value);
         return withVersion(
                 decode(value, Short.BYTES, version, NO_COUNT_LIMITS).out.cut(0), version);
+    }
+
+    /** Reads the wire values after the version prefix, which the caller has checked. Bytes are views of the array. */
+    public Values readStored(byte[] value, int version) {
+        StructForm body = forms.body(version);
+        Decoding decoding = new Decoding(value, NO_COUNT_LIMITS, style, NO_CHARS);
+        decoding.in.moveTo(Short.BYTES);
+        try {
+            StructValues values = body.read(decoding);
+            decoding.in.requireEnd();
+            return new Values(values, decoding.hasUnknownTags);
+        } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw diagnose(value, Short.BYTES, version, NO_COUNT_LIMITS, e);
+        }
     }
 
     private static String withVersion(String json, int version) {

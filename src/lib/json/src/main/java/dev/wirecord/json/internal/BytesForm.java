@@ -82,6 +82,11 @@ final class BytesForm extends ScalarForm {
     }
 
     @Override
+    Object read(Decoding bytes) {
+        return bytes.in.readByteBuffer(readLength(bytes.in));
+    }
+
+    @Override
     String expected() {
         return JsonWords.of(type);
     }

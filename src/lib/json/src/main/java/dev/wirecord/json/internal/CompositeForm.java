@@ -102,4 +102,9 @@ abstract class CompositeForm<V> extends Form {
             return null;
         }
     }
+
+    @Override
+    final Object read(Decoding bytes) {
+        return struct.read(bytes);
+    }
 }

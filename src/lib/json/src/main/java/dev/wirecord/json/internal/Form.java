@@ -1,10 +1,11 @@
 package dev.wirecord.json.internal;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON form of a type in one version of a message. It converts between JSON tokens and wire bytes directly, without
- * a tree of values. Forms are thread-safe; the state of a conversion is in {@link Encoding} and {@link Decoding}.
+ * a tree of values, and reads the wire values for Connect. Forms are thread-safe; the state of a conversion is in {@link Encoding} and {@link Decoding}.
  */
 abstract class Form {
 
@@ -18,6 +19,9 @@ abstract class Form {
 
     /** Appends the JSON of the next value. Malformed bytes cause an arbitrary runtime exception. */
     abstract void decode(Decoding bytes);
+
+    /** Reads the next value as {@link StructValues} holds it, and fails as {@link #decode} does. */
+    abstract @Nullable Object read(Decoding bytes);
 
     /** Describes the accepted JSON, for errors. */
     abstract String expected();

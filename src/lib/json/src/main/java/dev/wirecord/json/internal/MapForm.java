@@ -132,6 +132,11 @@ final class MapForm extends Form {
     }
 
     @Override
+    Object read(Decoding bytes) {
+        return entries.read(bytes);
+    }
+
+    @Override
     String expected() {
         return "an object, or " + entries.expected();
     }

@@ -2,6 +2,7 @@ package dev.wirecord.json.internal;
 
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** A string, bytes, array or struct that may be null. */
 final class NullableForm extends Form {
@@ -26,13 +27,25 @@ final class NullableForm extends Form {
 
     @Override
     void decode(Decoding bytes) {
-        if (bytes.skip(nullBytes)) {
+        if (isNull(bytes)) {
             bytes.out.append("null");
-        } else if (bytes.skip(marker)) {
-            inner.decode(bytes);
         } else {
+            inner.decode(bytes);
+        }
+    }
+
+    /** Reads a null, or else the marker before the value. */
+    private boolean isNull(Decoding bytes) {
+        boolean isNull = bytes.skip(nullBytes);
+        if (!isNull && !bytes.skip(marker)) {
             throw bytes.in.malformed("invalid struct marker");
         }
+        return isNull;
+    }
+
+    @Override
+    @Nullable Object read(Decoding bytes) {
+        return isNull(bytes) ? null : inner.read(bytes);
     }
 
     @Override

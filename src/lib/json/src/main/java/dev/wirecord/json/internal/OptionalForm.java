@@ -40,6 +40,11 @@ final class OptionalForm extends Form {
     }
 
     @Override
+    Object read(Decoding bytes) {
+        return struct.read(bytes);
+    }
+
+    @Override
     String expected() {
         return value.expected();
     }

@@ -32,4 +32,9 @@ abstract class ScalarForm extends Form {
     boolean tryEncode(Encoding json) throws IOException {
         return json.is(JsonToken.VALUE_STRING) && encodeText(json.parser.getText(), json);
     }
+
+    @Override
+    Object read(Decoding bytes) {
+        return get(bytes.in);
+    }
 }

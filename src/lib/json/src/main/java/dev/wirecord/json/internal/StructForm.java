@@ -166,6 +166,16 @@ final class StructForm extends Form {
     }
 
     @Override
+    StructValues read(Decoding bytes) {
+        StructValues values = new StructValues(members.length);
+        for (Member member : positional) {
+            values.set(member.index, member.form.read(bytes));
+        }
+        tags.read(bytes, values);
+        return values;
+    }
+
+    @Override
     String expected() {
         return "an object, " + struct.name();
     }

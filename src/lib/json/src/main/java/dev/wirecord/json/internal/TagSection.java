@@ -158,6 +158,32 @@ final class TagSection {
         return exists ? in.readTaggedFieldCount() : 0;
     }
 
+    /** Returns the field with a tag, or null if the schema lacks it. */
+    private @Nullable Member find(int tag, Input in) {
+        Member member = known.get(tag);
+        if (member != null && !member.isTagged()) {
+            throw in.tagNotInVersion(tag, member.field.tagged().toString());
+        }
+        return member;
+    }
+
+    /** Reads the section into the values of its struct. */
+    void read(Decoding bytes, StructValues values) {
+        Input in = bytes.in;
+        for (int left = readCount(in), tag = -1; left > 0; left--) {
+            tag = in.readTag(tag);
+            int end = in.readTaggedFieldEndIndex();
+            Member member = find(tag, in);
+            if (member != null) {
+                values.set(member.index, member.form.read(bytes));
+                in.requireTaggedFieldEndIndex(tag, end);
+            } else {
+                bytes.hasUnknownTags = true;
+                values.addUnknownTag(tag, in.readUntilIndex(end));
+            }
+        }
+    }
+
     /**
      * Appends the tagged fields that do not have their default.
      *
@@ -169,7 +195,7 @@ final class TagSection {
         for (int i = 0, tag = -1; i < count; i++) {
             tag = in.readTag(tag);
             int end = in.readTaggedFieldEndIndex();
-            Member member = known.get(tag);
+            Member member = find(tag, in);
             if (member != null) {
                 decodeKnown(bytes, member, ends);
                 in.requireTaggedFieldEndIndex(tag, end);
@@ -194,10 +220,6 @@ final class TagSection {
     }
 
     private static void decodeKnown(Decoding bytes, Member member, int @Nullable [] ends) {
-        if (!member.isTagged()) {
-            throw bytes.in.tagNotInVersion(
-                    member.field.tag(), member.field.tagged().toString());
-        }
         int offset = bytes.in.offset();
         if (!member.isAlwaysWritten && member.defaultValue.isNext(bytes.in)) {
             return;
