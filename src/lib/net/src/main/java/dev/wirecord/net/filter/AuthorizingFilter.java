@@ -5,6 +5,8 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.Entity;
 import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.entity.PartialRejection;
+import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.net.internal.fetch.RejectedPartitions;
 import dev.wirecord.schema.EntityType;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -33,7 +35,7 @@ final class AuthorizingFilter implements Filter {
     @Override
     public CompletionStage<Response> filter(Request received, FilterContext context, Next next) {
         Request request = received.isKafkaApi(ApiKeys.SHARE_FETCH)
-                ? state(context).rejectedPartitions().moveInto(received)
+                ? withRejected(received, state(context).rejectedPartitions())
                 : received;
         List<Entity> entities = request.entities();
         return verdicts(request, entities, true, context).thenCompose(verdicts -> {
@@ -43,10 +45,18 @@ final class AuthorizingFilter implements Filter {
                 return forward(request, context, next);
             }
             if (request.isKafkaApi(ApiKeys.SHARE_FETCH)) {
-                state(context).rejectedPartitions().add(request, id -> !verdicts.keepsTopicId(id));
+                state(context)
+                        .rejectedPartitions()
+                        .set(request.catalogBody(ShareFetchRequest.class), id -> !verdicts.keepsTopicId(id));
             }
             return reject(request, rejection.get(), context, next);
         });
+    }
+
+    private static Request withRejected(Request fetch, RejectedPartitions rejected) {
+        return rejected.isEmpty()
+                ? fetch
+                : fetch.withCatalogBody(rejected.moveInto(fetch.catalogBody(ShareFetchRequest.class)));
     }
 
     private static Optional<PartialRejection> split(Request request, Verdicts verdicts) {

@@ -11,6 +11,7 @@ import dev.wirecord.kafka.FetchResponse.AbortedTransaction;
 import dev.wirecord.kafka.FetchResponse.FetchableTopicResponse;
 import dev.wirecord.kafka.FetchResponse.PartitionData;
 import dev.wirecord.kafka.FetchResponseBuilder;
+import dev.wirecord.net.internal.fetch.TopicKey;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
 import java.util.ArrayList;
@@ -63,19 +64,19 @@ final class FetchMapping {
         return changed;
     }
 
-    private Map<TopicRef, Map<Integer, Long>> fetchOffsets(FetchRequest fetch) {
-        Map<TopicRef, Map<Integer, Long>> offsets = new HashMap<>();
+    private Map<TopicKey, Map<Integer, Long>> fetchOffsets(FetchRequest fetch) {
+        Map<TopicKey, Map<Integer, Long>> offsets = new HashMap<>();
         for (FetchRequest.FetchTopic topic : fetch.topics()) {
             if (selected.contains(topic.topic(), topic.topicId())) {
                 Map<Integer, Long> partitions =
-                        offsets.computeIfAbsent(new TopicRef(topic.topic(), topic.topicId()), key -> new HashMap<>());
+                        offsets.computeIfAbsent(new TopicKey(topic.topic(), topic.topicId()), key -> new HashMap<>());
                 topic.partitions().forEach(partition -> partitions.put(partition.partition(), partition.fetchOffset()));
             }
         }
         return offsets;
     }
 
-    private List<Runnable> tasks(FetchResponse body, Map<TopicRef, Map<Integer, Long>> fetchOffsets) {
+    private List<Runnable> tasks(FetchResponse body, Map<TopicKey, Map<Integer, Long>> fetchOffsets) {
         List<Runnable> tasks = new ArrayList<>();
         for (FetchableTopicResponse topic : body.responses()) {
             if (!selected.contains(topic.topic(), topic.topicId())) {
@@ -83,7 +84,7 @@ final class FetchMapping {
             }
             String name = selected.nameOf(topic.topic(), topic.topicId());
             Map<Integer, Long> offsets =
-                    fetchOffsets.getOrDefault(new TopicRef(topic.topic(), topic.topicId()), Map.of());
+                    fetchOffsets.getOrDefault(new TopicKey(topic.topic(), topic.topicId()), Map.of());
             for (PartitionData partition : topic.partitions()) {
                 Records records = partition.records();
                 if (records == null || records.isEmpty()) {

@@ -1,6 +1,8 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.net.internal.TopicNames;
+import dev.wirecord.net.internal.fetch.RejectedPartitions;
+import dev.wirecord.net.internal.fetch.ShareSession;
 
 /**
  * What the built-in filters remember about one connection. There is one for each position in the chain, because a later filter

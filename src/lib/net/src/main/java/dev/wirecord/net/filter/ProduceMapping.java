@@ -16,6 +16,7 @@ import dev.wirecord.kafka.ProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_BatchIndexAndErrorMessageBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
+import dev.wirecord.net.internal.fetch.TopicKey;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class ProduceMapping {
     private final Request request;
     private final SelectedTopics selected;
     private final BatchMapper batches;
-    private final Map<TopicRef, Map<Integer, PartitionProduceResponse>> errors = new LinkedHashMap<>();
+    private final Map<TopicKey, Map<Integer, PartitionProduceResponse>> errors = new LinkedHashMap<>();
 
     private int errorCount;
 
@@ -91,7 +92,7 @@ final class ProduceMapping {
         if (name != null && first.cause() != null) {
             first.log(request, name, partition.index());
         }
-        errors.computeIfAbsent(new TopicRef(topic.name(), topic.topicId()), key -> new LinkedHashMap<>())
+        errors.computeIfAbsent(new TopicKey(topic.name(), topic.topicId()), key -> new LinkedHashMap<>())
                 .computeIfAbsent(partition.index(), index -> error(index, result.failures()));
         return partition;
     }
@@ -150,7 +151,7 @@ final class ProduceMapping {
     }
 
     private @Nullable TopicProduceData withoutFailed(TopicProduceData topic) {
-        Map<Integer, PartitionProduceResponse> failed = errors.get(new TopicRef(topic.name(), topic.topicId()));
+        Map<Integer, PartitionProduceResponse> failed = errors.get(new TopicKey(topic.name(), topic.topicId()));
         if (failed == null) {
             return topic;
         }
@@ -182,7 +183,7 @@ final class ProduceMapping {
         List<TopicProduceResponse> topics = new ArrayList<>();
         for (TopicProduceResponse topic : response.responses()) {
             List<PartitionProduceResponse> partitions = new ArrayList<>(topic.partitionResponses());
-            Map<Integer, PartitionProduceResponse> failed = errors.remove(new TopicRef(topic.name(), topic.topicId()));
+            Map<Integer, PartitionProduceResponse> failed = errors.remove(new TopicKey(topic.name(), topic.topicId()));
             if (failed != null) {
                 partitions.addAll(failed.values());
             }

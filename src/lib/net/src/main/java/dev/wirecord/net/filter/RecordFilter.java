@@ -1,6 +1,8 @@
 package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.net.internal.fetch.ShareSession;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -61,8 +63,11 @@ public final class RecordFilter implements Filter {
         }
         if (api == ApiKeys.SHARE_FETCH && !onFetch.equals(UNCHANGED)) {
             StepContext step = StepContext.of(context);
+            ShareSession session = step.shareSession();
             return fetch(
-                    step.shareSession().amend(request),
+                    session.hasAmendments()
+                            ? request.withCatalogBody(session.amend(request.catalogBody(ShareFetchRequest.class)))
+                            : request,
                     context,
                     next,
                     (selected, response) ->

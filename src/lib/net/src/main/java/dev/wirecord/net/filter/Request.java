@@ -216,6 +216,16 @@ public final class Request {
         return response;
     }
 
+    /** Decodes a request of Kafka's as the catalog's record, whatever record the chain's registry has for it. */
+    <Q> Q catalogBody(Class<Q> type) {
+        return type.cast(with(Codecs.CATALOG).body());
+    }
+
+    /** Returns this request with another record of the catalog. */
+    Request withCatalogBody(Object body) {
+        return with(Codecs.CATALOG).withBody(body).with(codecs);
+    }
+
     /** Returns this request as decoded with other codecs. */
     Request with(Codecs other) {
         return new Request(other, header, frame, expectsResponse);

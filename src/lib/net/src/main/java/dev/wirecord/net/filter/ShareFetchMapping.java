@@ -11,13 +11,13 @@ import dev.wirecord.kafka.ShareFetchResponse.AcquiredRecords;
 import dev.wirecord.kafka.ShareFetchResponse.PartitionData;
 import dev.wirecord.kafka.ShareFetchResponse.ShareFetchableTopicResponse;
 import dev.wirecord.kafka.ShareFetchResponseBuilder;
+import dev.wirecord.net.internal.fetch.AcquiredOffsets;
+import dev.wirecord.net.internal.fetch.ShareFetchAdditions;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class ShareFetchMapping {
     private final SelectedTopics selected;
     private final BatchMapper batches;
     private final IdentityHashMap<PartitionData, PartitionData> mapped = new IdentityHashMap<>();
-    private final Map<UUID, Map<Integer, List<AcquiredRecords>>> releases = new HashMap<>();
+    private final ShareFetchAdditions releases = new ShareFetchAdditions();
 
     private boolean hasFailure;
     private int passedBytes;
@@ -185,9 +185,7 @@ final class ShareFetchMapping {
                     failedOnRedelivery |= isRedelivery;
                 }
                 if (!isOutage || !isRedelivery) {
-                    releases.computeIfAbsent(topicId, id -> new HashMap<>())
-                            .computeIfAbsent(data.partitionIndex(), index -> new ArrayList<>())
-                            .add(range);
+                    releases.release(topicId, data.partitionIndex(), range);
                 }
             }
         }

@@ -5,6 +5,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.TopicNames;
+import dev.wirecord.net.internal.fetch.ShareSession;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

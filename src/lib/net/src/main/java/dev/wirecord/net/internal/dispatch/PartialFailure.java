@@ -9,6 +9,7 @@ import dev.wirecord.kafka.CreateAclsRequest;
 import dev.wirecord.kafka.CreateAclsResponse;
 import dev.wirecord.kafka.CreateAclsResponseBuilder;
 import dev.wirecord.net.internal.InjectedError;
+import dev.wirecord.net.internal.fetch.TopicKey;
 import dev.wirecord.schema.EntityType;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,6 +4,8 @@ import dev.wirecord.entity.Entities;
 import dev.wirecord.entity.Entity;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.net.internal.RuleInput;
+import dev.wirecord.net.internal.fetch.SessionPartitions;
+import dev.wirecord.net.internal.fetch.TopicKey;
 import dev.wirecord.schema.EntityType;
 import java.util.Collection;
 import java.util.HashSet;

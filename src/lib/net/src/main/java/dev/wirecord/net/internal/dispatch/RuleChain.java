@@ -7,6 +7,7 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.net.internal.InjectedError;
+import dev.wirecord.net.internal.fetch.SessionPartitions;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
 import dev.wirecord.net.rule.Moment;

@@ -1,4 +1,4 @@
-package dev.wirecord.net.internal.dispatch;
+package dev.wirecord.net.internal.fetch;
 
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.ShareFetchRequest;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The partitions that the latest Fetch or ShareFetch of a connection is for. A request that continues a session names only those
  * that changed (KIP-227), and a rule can be added at any time, so every request is tracked.
  */
-final class SessionPartitions {
+public final class SessionPartitions {
 
     /** Far above what a broker's session cache holds for one consumer. */
     private static final int MAX_PARTITIONS = 100_000;
@@ -28,7 +28,7 @@ final class SessionPartitions {
      */
     private @Nullable FetchRequest deferred;
 
-    void update(FetchRequest request) {
+    public void update(FetchRequest request) {
         if (request.sessionEpoch() <= 0) {
             deferred = request;
         } else {
@@ -55,7 +55,7 @@ final class SessionPartitions {
         }
     }
 
-    void update(ShareFetchRequest request) {
+    public void update(ShareFetchRequest request) {
         begin(request.shareSessionEpoch());
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             TopicKey key = TopicKey.of(topic.topicId());
@@ -91,7 +91,7 @@ final class SessionPartitions {
     }
 
     /** Returns a view that the next request changes. */
-    Map<TopicKey, Set<Integer>> byTopic() {
+    public Map<TopicKey, Set<Integer>> byTopic() {
         applyDeferred();
         return Collections.unmodifiableMap(partitions);
     }

@@ -1,4 +1,4 @@
-package dev.wirecord.net.filter;
+package dev.wirecord.net.internal.fetch;
 
 import dev.wirecord.kafka.ShareFetchResponse.AcquiredRecords;
 import dev.wirecord.kafka.ShareFetchResponseBuilder;
@@ -9,11 +9,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The offsets that a ShareFetch response has acquired in one partition, as disjoint ranges. */
-final class AcquiredOffsets {
+public final class AcquiredOffsets {
 
     private final NavigableMap<Long, AcquiredRecords> byLastOffset = new TreeMap<>();
 
-    AcquiredOffsets(List<AcquiredRecords> ranges) {
+    public AcquiredOffsets(List<AcquiredRecords> ranges) {
         for (AcquiredRecords range : ranges) {
             // Brokers have sent overlapping ranges, and a removed offset must not remain in any of them.
             remove(range.firstOffset(), range.lastOffset());
@@ -25,13 +25,13 @@ final class AcquiredOffsets {
         byLastOffset.put(range.lastOffset(), range);
     }
 
-    boolean containsAny(long first, long last) {
+    public boolean containsAny(long first, long last) {
         Map.Entry<Long, AcquiredRecords> next = byLastOffset.ceilingEntry(first);
         return first <= last && next != null && next.getValue().firstOffset() <= last;
     }
 
     /** Removes the offsets from {@code first} to {@code last}, and returns those that were acquired. */
-    List<AcquiredRecords> remove(long first, long last) {
+    public List<AcquiredRecords> remove(long first, long last) {
         List<AcquiredRecords> removed = new ArrayList<>();
         while (containsAny(first, last)) {
             AcquiredRecords range = byLastOffset.ceilingEntry(first).getValue();
@@ -54,7 +54,7 @@ final class AcquiredOffsets {
                 .build();
     }
 
-    List<AcquiredRecords> toList() {
+    public List<AcquiredRecords> toList() {
         return List.copyOf(byLastOffset.values());
     }
 }

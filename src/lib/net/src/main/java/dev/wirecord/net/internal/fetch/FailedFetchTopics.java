@@ -1,4 +1,4 @@
-package dev.wirecord.net.internal.dispatch;
+package dev.wirecord.net.internal.fetch;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.FetchResponse;
@@ -7,8 +7,6 @@ import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
 import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.kafka.ShareFetchRequestBuilder;
-import dev.wirecord.kafka.ShareFetchRequest_FetchPartitionBuilder;
-import dev.wirecord.kafka.ShareFetchRequest_FetchTopicBuilder;
 import dev.wirecord.kafka.ShareFetchRequest_ForgottenTopicBuilder;
 import dev.wirecord.kafka.ShareFetchResponse;
 import dev.wirecord.kafka.ShareFetchResponseBuilder;
@@ -27,10 +25,10 @@ import java.util.Set;
  *
  * @param partitions the partitions that fail
  */
-record FailedFetchTopics(Map<TopicKey, List<Integer>> partitions, KafkaError error) {
+public record FailedFetchTopics(Map<TopicKey, List<Integer>> partitions, KafkaError error) {
 
     /** Replaces the topics' data with the error. The client does not advance, so it gets the same records later. */
-    FetchResponse mark(FetchResponse response) {
+    public FetchResponse mark(FetchResponse response) {
         if (response.errorCode() != KafkaError.NONE.code()) {
             return response;
         }
@@ -54,7 +52,7 @@ record FailedFetchTopics(Map<TopicKey, List<Integer>> partitions, KafkaError err
     }
 
     /** Replaces the topics' data with the error, which their acknowledgements get too. */
-    ShareFetchResponse mark(ShareFetchRequest request, ShareFetchResponse response) {
+    public ShareFetchResponse mark(ShareFetchRequest request, ShareFetchResponse response) {
         if (response.errorCode() != KafkaError.NONE.code()) {
             return response;
         }
@@ -88,7 +86,7 @@ record FailedFetchTopics(Map<TopicKey, List<Integer>> partitions, KafkaError err
     }
 
     /** Takes the topics out of the broker's session, so that it acquires no records that the client would never get. */
-    ShareFetchRequest suspend(ShareFetchRequest request) {
+    public ShareFetchRequest suspend(ShareFetchRequest request) {
         List<ShareFetchRequest.ForgottenTopic> forgotten = new ArrayList<>(request.forgottenTopicsData());
         if (request.shareSessionEpoch() > 0) {
             partitions.forEach((topic, indexes) -> forgotten.add(new ShareFetchRequest_ForgottenTopicBuilder()
@@ -105,29 +103,9 @@ record FailedFetchTopics(Map<TopicKey, List<Integer>> partitions, KafkaError err
     }
 
     /** Adds partitions to the broker's session again. The client would not, because it has never removed them. */
-    static ShareFetchRequest resume(ShareFetchRequest request, Map<TopicKey, List<Integer>> partitions) {
-        List<ShareFetchRequest.FetchTopic> topics = new ArrayList<>();
-        Map<TopicKey, List<ShareFetchRequest.FetchPartition>> named = new HashMap<>();
-        for (ShareFetchRequest.FetchTopic topic : request.topics()) {
-            TopicKey key = TopicKey.of(topic.topicId());
-            if (partitions.containsKey(key)) {
-                named.computeIfAbsent(key, any -> new ArrayList<>()).addAll(topic.partitions());
-            } else {
-                topics.add(topic);
-            }
-        }
-        partitions.forEach((topic, indexes) -> {
-            List<ShareFetchRequest.FetchPartition> all = new ArrayList<>(named.getOrDefault(topic, List.of()));
-            Set<Integer> missing = new HashSet<>(indexes);
-            all.forEach(partition -> missing.remove(partition.partitionIndex()));
-            missing.forEach(index -> all.add(new ShareFetchRequest_FetchPartitionBuilder()
-                    .partitionIndex(index)
-                    .build()));
-            topics.add(new ShareFetchRequest_FetchTopicBuilder()
-                    .topicId(topic.id())
-                    .partitions(all)
-                    .build());
-        });
-        return ShareFetchRequestBuilder.from(request).topics(topics).build();
+    public static ShareFetchRequest resume(ShareFetchRequest request, Map<TopicKey, List<Integer>> partitions) {
+        ShareFetchAdditions additions = new ShareFetchAdditions();
+        partitions.forEach((topic, indexes) -> indexes.forEach(index -> additions.add(topic.id(), index)));
+        return additions.moveInto(request);
     }
 }
