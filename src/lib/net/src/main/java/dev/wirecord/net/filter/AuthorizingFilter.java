@@ -49,6 +49,9 @@ final class AuthorizingFilter implements Filter {
                         .rejectedPartitions()
                         .set(request.catalogBody(ShareFetchRequest.class), id -> !verdicts.keepsTopicId(id));
             }
+            if (request.isKafkaApi(ApiKeys.PRODUCE)) {
+                entities.forEach(entity -> StepContext.closeIfRetried(context, request, verdicts.of(entity)));
+            }
             return reject(request, rejection.get(), context, next);
         });
     }

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a {@link RecordMapper} to the batches of one request or response, within one limit for all of them. */
+/** Applies a {@link RecordMapper} to the batches of one response or one piece of a request, within one limit for all of them. */
 final class BatchMapper {
 
     /**
@@ -56,6 +56,14 @@ final class BatchMapper {
         this.mapper = mapper;
         this.context = context;
         this.maxBytes = maxBytes;
+    }
+
+    int maxBytes() {
+        return maxBytes;
+    }
+
+    long usedBytes() {
+        return usedBytes;
     }
 
     /** Returns how much of the limit is used; 1 or more once further batches are deferred. */

@@ -8,6 +8,7 @@ import dev.wirecord.kafka.ProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Chooses the response to a request whose filters have failed, by what clients do with it. They retry every request after a
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 final class FailureResponses {
 
-    /** Clients retry these after REQUEST_TIMED_OUT, so the other requests on the connection need not fail too. */
+    /** Clients retry these after REQUEST_TIMED_OUT, which tells them more than a closed connection. */
     private static final Set<Integer> RETRIED_AFTER_TIMEOUT = Set.of(ApiKeys.PRODUCE, ApiKeys.HEARTBEAT);
 
     /** After UNKNOWN_SERVER_ERROR from these, poll throws, or the consumer or producer is unusable for good. */
@@ -50,8 +51,10 @@ final class FailureResponses {
      * Returns the response after a filter's exception. {@link FetchFailures} has those for fetches.
      *
      * @param isForwarded whether the broker may have handled the request
+     * @param onProduceError gets each error of a Produce response, other than UNKNOWN_SERVER_ERROR
      */
-    static Response afterException(Request request, Throwable cause, boolean isForwarded) {
+    static Response afterException(
+            Request request, Throwable cause, boolean isForwarded, Consumer<KafkaError> onProduceError) {
         if (request.isCustom()) {
             return request.error(KafkaError.UNKNOWN_SERVER_ERROR);
         }
@@ -60,16 +63,17 @@ final class FailureResponses {
         }
         boolean isUnsentProduce = request.apiKey() == ApiKeys.PRODUCE && !isForwarded;
         if (cause instanceof TopicLookupException && isUnsentProduce) {
+            onProduceError.accept(KafkaError.UNKNOWN_TOPIC_ID);
             return request.error(KafkaError.UNKNOWN_TOPIC_ID);
         }
         BatchFault fault = BatchFault.of(cause);
         return fault != null && isUnsentProduce && request.expectsResponse()
-                ? failBatch(request, fault)
+                ? failBatch(request, fault, onProduceError)
                 : request.error(KafkaError.UNKNOWN_SERVER_ERROR);
     }
 
     /** Fails the partitions that have the batch. The others were not written either, and get an error that is retried. */
-    private static Response failBatch(Request request, BatchFault fault) {
+    private static Response failBatch(Request request, BatchFault fault, Consumer<KafkaError> onError) {
         Request plain = request.with(Codecs.CATALOG);
         ProduceRequest produce = (ProduceRequest) plain.body();
         boolean isLocated = produce.topicData().stream()
@@ -77,6 +81,7 @@ final class FailureResponses {
                 .anyMatch(partition -> fault.isIn(partition.records()));
         if (!isLocated) {
             // An earlier filter has rebuilt the batch.
+            onError.accept(fault.produceError());
             return request.error(fault.produceError());
         }
         ProduceResponse response = new ProduceResponseBuilder()
@@ -85,7 +90,7 @@ final class FailureResponses {
                                 .name(topic.name())
                                 .topicId(topic.topicId())
                                 .partitionResponses(topic.partitionData().stream()
-                                        .map(partition -> result(partition, fault))
+                                        .map(partition -> result(partition, fault, onError))
                                         .toList())
                                 .build())
                         .toList())
@@ -94,8 +99,9 @@ final class FailureResponses {
     }
 
     private static ProduceResponse.PartitionProduceResponse result(
-            ProduceRequest.PartitionProduceData partition, BatchFault fault) {
+            ProduceRequest.PartitionProduceData partition, BatchFault fault, Consumer<KafkaError> onError) {
         KafkaError error = fault.isIn(partition.records()) ? fault.produceError() : KafkaError.REQUEST_TIMED_OUT;
+        onError.accept(error);
         return new ProduceResponse_PartitionProduceResponseBuilder()
                 .index(partition.index())
                 .errorCode(error.code())

@@ -1,5 +1,7 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import java.lang.System.Logger;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,10 @@ public final class FilterCall {
     private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
     private final BufferLeases buffers = new BufferLeases();
+
+    /** The filters that forward the request in pieces, and have not reached their last. */
+    private final AtomicInteger splits = new AtomicInteger();
+
     private final long startNanos = System.nanoTime();
 
     private volatile boolean isUpstreamClosed;
@@ -144,7 +151,8 @@ public final class FilterCall {
             backOff();
             return connection.fetchFailures().respond(failed, fetched, cause);
         }
-        Response result = FailureResponses.afterException(failed, cause, isForwarded);
+        Response result =
+                FailureResponses.afterException(failed, cause, isForwarded, error -> closeIfRetried(failed, error));
         if (result.isDisconnect() && failed.expectsResponse()) {
             backoffMs = DISCONNECT_BACKOFF_MS;
         }
@@ -209,8 +217,20 @@ public final class FilterCall {
             return result;
         }
         isForwarded = true;
-        forwarded.complete(null);
+        if (splits.get() == 0) {
+            forwarded.complete(null);
+        }
         return Fetches.isFetch(outgoing) ? result.thenApply(received -> screen(outgoing, received)) : result;
+    }
+
+    /** Keeps the client's next request from overtaking the later pieces of this one, until {@link #endSplit}. */
+    void beginSplit() {
+        splits.incrementAndGet();
+    }
+
+    /** Announces that the next request that a filter forwards is its last piece. */
+    void endSplit() {
+        splits.decrementAndGet();
     }
 
     private Response screen(Request fetch, Response received) {
@@ -258,9 +278,23 @@ public final class FilterCall {
                     () -> "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
                             + " from " + connection.remoteAddress(),
                     null);
+            closeIfRetried(expired, KafkaError.REQUEST_TIMED_OUT);
             return FailureResponses.afterTimeout(expired);
         });
         return timeoutNanos;
+    }
+
+    /**
+     * Makes this the last call if a producer sends a batch again after an error that the chain has created. Its next batches
+     * may already be in the socket, and once a broker has stored one of them, it rejects or drops the earlier sequence numbers.
+     */
+    void closeIfRetried(Request failed, KafkaError error) {
+        // After MESSAGE_TOO_LARGE, the Java producer splits the batch.
+        if (failed.isKafkaApi(ApiKeys.PRODUCE)
+                && failed.expectsResponse()
+                && (error.isRetriable() || error == KafkaError.MESSAGE_TOO_LARGE)) {
+            closeAfterResponse();
+        }
     }
 
     /** Makes this the connection's last call, whatever response the earlier filters return. */

@@ -1,6 +1,7 @@
 package dev.wirecord.net.filter;
 
 import static dev.wirecord.type.Changes.each;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.CorruptBatchException;
@@ -10,91 +11,178 @@ import dev.wirecord.kafka.ProduceRequest.PartitionProduceData;
 import dev.wirecord.kafka.ProduceRequest.TopicProduceData;
 import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceResponse;
-import dev.wirecord.kafka.ProduceResponse.PartitionProduceResponse;
-import dev.wirecord.kafka.ProduceResponse.TopicProduceResponse;
 import dev.wirecord.kafka.ProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_BatchIndexAndErrorMessageBuilder;
-import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
 import dev.wirecord.net.internal.fetch.TopicKey;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the records of one Produce request, forwards the partitions that pass, and adds the others' errors to the response. */
+/**
+ * Maps the records of one Produce request, forwards the partitions that pass, and adds the others' errors to the response.
+ *
+ * <p>A request above the filter's limit is forwarded in pieces, each after the response to the previous one. Telling the client
+ * to retry some partitions would not do: kafkajs then sends all of them again.
+ */
 final class ProduceMapping {
 
-    /** More than fit into a producer's request by default. A message is ten times as long as a partition without records. */
-    private static final int MAX_PARTITIONS_WITH_MESSAGE = 20_000;
+    /** All pieces of a request may use this much, or {@link #MIN_PIECES} times the limit. A broker accepts 100 MiB. */
+    private static final long MAX_REQUEST_BYTES = 256L << 20;
+
+    private static final int MIN_PIECES = 16;
 
     private final Request request;
+    private final ProduceRequest body;
     private final SelectedTopics selected;
-    private final BatchMapper batches;
-    private final Map<TopicKey, Map<Integer, PartitionProduceResponse>> errors = new LinkedHashMap<>();
+    private final FilterContext context;
+    private final Supplier<BatchMapper> mappers;
+    private final ProduceResults results = new ProduceResults();
 
-    private int errorCount;
+    // The first partition that is in no piece yet.
+    private int topicIndex;
+    private int partitionIndex;
 
-    ProduceMapping(Request request, SelectedTopics selected, BatchMapper batches) {
+    private BatchMapper batches;
+    private long usedBytes;
+    private boolean isSplit;
+
+    /** Creates a mapping; {@code mappers} returns a new mapper for each piece. */
+    ProduceMapping(Request request, SelectedTopics selected, FilterContext context, Supplier<BatchMapper> mappers) {
         this.request = request;
+        this.body = request.catalogBody(ProduceRequest.class);
         this.selected = selected;
-        this.batches = batches;
+        this.context = context;
+        this.mappers = mappers;
+        this.batches = mappers.get();
+    }
+
+    /** Forwards the remaining pieces. */
+    CompletionStage<Response> send(Next next) {
+        // A loop, because stages that are already complete would nest once for each piece.
+        while (true) {
+            // Two passes, so that a partition that occurs twice is not stored by one entry and rejected by the other.
+            List<TopicProduceData> piece = each(mapPiece(), this::withoutResults);
+            if (topicIndex == body.topicData().size()) {
+                return sendLast(piece, next);
+            }
+            if (!piece.isEmpty()) {
+                CompletableFuture<Boolean> isOpen = sendEarly(piece, next).toCompletableFuture();
+                if (!isOpen.isDone() || isOpen.isCompletedExceptionally() || !isOpen.join()) {
+                    return isOpen.thenCompose(open -> open ? send(next) : completedFuture(Response.disconnect()));
+                }
+            }
+        }
+    }
+
+    /** Forwards a piece before the last, and completes with false if the connection has closed. */
+    private CompletionStage<Boolean> sendEarly(List<TopicProduceData> piece, Next next) {
+        if (!isSplit) {
+            isSplit = true;
+            StepContext.of(context).call().beginSplit();
+        }
+        // Without a response to wait for, all pieces would be in memory at once.
+        short acks = request.expectsResponse() ? body.acks() : 1;
+        return next.send(request.withCatalogBody(ProduceRequestBuilder.from(body)
+                        .acks(acks)
+                        .topicData(piece)
+                        .build()))
+                .thenApply(response -> {
+                    if (response.hasBody()) {
+                        results.add((ProduceResponse)
+                                response.with(request.with(Codecs.CATALOG)).body());
+                    }
+                    return response.hasBody();
+                });
     }
 
     @SuppressWarnings("ReferenceEquality") // the same list is unchanged, without comparing its records
-    CompletionStage<Response> send(Next next) {
-        Request plain = request.with(Codecs.CATALOG);
-        ProduceRequest body = (ProduceRequest) plain.body();
-        // Two passes, so that a partition that occurs twice is not stored by one entry and rejected by the other.
-        List<TopicProduceData> passed = each(each(body.topicData(), this::map), this::withoutFailed);
-        if (passed.isEmpty() && !errors.isEmpty()) {
-            return CompletableFuture.completedFuture(
+    private CompletionStage<Response> sendLast(List<TopicProduceData> piece, Next next) {
+        if (isSplit) {
+            StepContext.of(context).call().endSplit();
+        }
+        if (piece.isEmpty() && !results.isEmpty()) {
+            return completedFuture(merge(
                     request.expectsResponse()
-                            ? plain.respond(withErrors(new ProduceResponseBuilder().build()))
-                                    .with(request)
-                            : Response.disconnect());
+                            ? request.with(Codecs.CATALOG).respond(new ProduceResponseBuilder().build())
+                            : Response.none()));
         }
-        Request forwarded = passed == body.topicData()
-                ? request
-                : plain.withBody(ProduceRequestBuilder.from(body)
-                                .topicData(passed)
-                                .build())
-                        .with(request.codecs());
-        CompletionStage<Response> response = next.send(forwarded);
-        return errors.isEmpty() ? response : response.thenApply(this::merge);
+        CompletionStage<Response> response = next.send(
+                piece == body.topicData()
+                        ? request
+                        : request.withCatalogBody(ProduceRequestBuilder.from(body)
+                                .topicData(piece)
+                                .build()));
+        return results.isEmpty() ? response : response.thenApply(this::merge);
     }
 
-    private TopicProduceData map(TopicProduceData topic) {
-        if (!selected.contains(topic.name(), topic.topicId())) {
-            return topic;
+    /** Maps partitions until the limit is used up, and returns the request's own list if that is all and nothing changes. */
+    private List<TopicProduceData> mapPiece() {
+        List<TopicProduceData> topics = body.topicData();
+        List<TopicProduceData> piece = new ArrayList<>();
+        for (; topicIndex < topics.size(); topicIndex++, partitionIndex = 0) {
+            TopicProduceData topic = topics.get(topicIndex);
+            if (!selected.contains(topic.name(), topic.topicId())) {
+                piece.add(topic);
+                continue;
+            }
+            List<PartitionProduceData> partitions = mapPartitions(topic);
+            if (!partitions.isEmpty() || topic.partitionData().isEmpty()) {
+                piece.add(withPartitions(topic, ifUnchanged(topic.partitionData(), partitions)));
+            }
+            if (partitionIndex < topic.partitionData().size()) {
+                usedBytes += batches.usedBytes();
+                batches = mappers.get();
+                return piece;
+            }
         }
-        return withPartitions(topic, each(topic.partitionData(), partition -> map(topic, partition)));
+        return ifUnchanged(topics, piece);
     }
 
-    private PartitionProduceData map(TopicProduceData topic, PartitionProduceData partition) {
+    @SuppressWarnings("ReferenceEquality") // the same element is unchanged, without comparing its records
+    private static <E> List<E> ifUnchanged(List<E> original, List<E> mapped) {
+        for (int i = 0; i < mapped.size(); i++) {
+            if (mapped.get(i) != original.get(i)) {
+                return mapped;
+            }
+        }
+        return mapped.size() == original.size() ? original : mapped;
+    }
+
+    private List<PartitionProduceData> mapPartitions(TopicProduceData topic) {
         String name = selected.nameOf(topic.name(), topic.topicId());
-        BatchMapper.Result result =
-                name == null ? BatchMapper.Result.failed(RecordFailure.UNRESOLVED) : map(name, partition.records());
-        if (result.failures().isEmpty()) {
-            return result.isChanged()
-                    ? ProduceRequestBuilder.change(partition)
-                            .records(Records.viewOf(result.bytes()))
-                            .build()
-                    : partition;
+        List<PartitionProduceData> mapped = new ArrayList<>();
+        for (; partitionIndex < topic.partitionData().size(); partitionIndex++) {
+            PartitionProduceData partition = topic.partitionData().get(partitionIndex);
+            BatchMapper.Result result =
+                    name == null ? BatchMapper.Result.failed(RecordFailure.UNRESOLVED) : map(name, partition.records());
+            if (result.failures().isEmpty()) {
+                mapped.add(
+                        result.isChanged()
+                                ? ProduceRequestBuilder.change(partition)
+                                        .records(Records.viewOf(result.bytes()))
+                                        .build()
+                                : partition);
+            } else if (result.failures().get(0).isDeferral()) {
+                break;
+            } else {
+                fail(topic, name, partition.index(), result.failures());
+            }
         }
-        RecordFailure first = result.failures().get(0);
+        return mapped;
+    }
+
+    private void fail(TopicProduceData topic, @Nullable String name, int partition, List<RecordFailure> failures) {
+        RecordFailure first = failures.get(0);
         if (name != null && first.cause() != null) {
-            first.log(request, name, partition.index());
+            first.log(request, name, partition);
         }
-        errors.computeIfAbsent(new TopicKey(topic.name(), topic.topicId()), key -> new LinkedHashMap<>())
-                .computeIfAbsent(partition.index(), index -> error(index, result.failures()));
-        return partition;
+        StepContext.closeIfRetried(context, request, first.error());
+        results.fail(new TopicKey(topic.name(), topic.topicId()), partition, failures);
     }
 
     /** Accepts only what a broker accepts, so that nothing that the mapper has not seen depends on the broker's checks. */
@@ -124,6 +212,12 @@ final class ProduceMapping {
         if (batch.recordCount() <= 0) {
             return invalid("record count must be positive, but was " + batch.recordCount());
         }
+        long maxBytes = Math.max(MAX_REQUEST_BYTES, (long) MIN_PIECES * batches.maxBytes());
+        if (usedBytes >= maxBytes) {
+            return BatchMapper.Result.failed(RecordFailure.ofBatch(
+                    KafkaError.MESSAGE_TOO_LARGE,
+                    "the uncompressed request exceeds the record filter's limit of " + maxBytes + " bytes"));
+        }
         return batches.map(topic, batch, offset -> true, false);
     }
 
@@ -131,33 +225,13 @@ final class ProduceMapping {
         return BatchMapper.Result.failed(RecordFailure.ofBatch(KafkaError.INVALID_RECORD, message));
     }
 
-    private PartitionProduceResponse error(int partition, List<RecordFailure> failures) {
-        return new ProduceResponse_PartitionProduceResponseBuilder()
-                .index(partition)
-                .errorCode(failures.get(0).error().code())
-                .errorMessage(
-                        errorCount++ < MAX_PARTITIONS_WITH_MESSAGE
-                                ? failures.get(0).message()
-                                : null)
-                .baseOffset(-1)
-                .recordErrors(failures.stream()
-                        .filter(failure -> !failure.isOfBatch())
-                        .map(failure -> new ProduceResponse_BatchIndexAndErrorMessageBuilder()
-                                .batchIndex(failure.index())
-                                .batchIndexErrorMessage(failure.message())
-                                .build())
-                        .toList())
-                .build();
-    }
-
-    private @Nullable TopicProduceData withoutFailed(TopicProduceData topic) {
-        Map<Integer, PartitionProduceResponse> failed = errors.get(new TopicKey(topic.name(), topic.topicId()));
-        if (failed == null) {
+    private @Nullable TopicProduceData withoutResults(TopicProduceData topic) {
+        if (results.isEmpty()) {
             return topic;
         }
-        List<PartitionProduceData> rest = topic.partitionData().stream()
-                .filter(partition -> !failed.containsKey(partition.index()))
-                .toList();
+        TopicKey key = new TopicKey(topic.name(), topic.topicId());
+        List<PartitionProduceData> rest =
+                each(topic.partitionData(), partition -> results.contains(key, partition.index()) ? null : partition);
         return rest.isEmpty() ? null : withPartitions(topic, rest);
     }
 
@@ -168,34 +242,14 @@ final class ProduceMapping {
                 : ProduceRequestBuilder.change(topic).partitionData(partitions).build();
     }
 
-    private Response merge(Response response) {
-        if (!response.hasBody()) {
+    private Response merge(Response last) {
+        if (!last.hasBody()) {
             // A producer with acks=0 can only learn of an error from the closed connection, as with a broker.
-            return Response.disconnect();
+            return results.hasErrors() ? Response.disconnect() : last;
         }
         Request plain = request.with(Codecs.CATALOG);
-        ResponseFrame<?> frame = response.with(plain).decode();
-        return Response.encode(plain, frame.header(), withErrors((ProduceResponse) frame.body()))
+        ResponseFrame<?> frame = last.with(plain).decode();
+        return Response.encode(plain, frame.header(), results.addTo((ProduceResponse) frame.body()))
                 .with(request);
-    }
-
-    private ProduceResponse withErrors(ProduceResponse response) {
-        List<TopicProduceResponse> topics = new ArrayList<>();
-        for (TopicProduceResponse topic : response.responses()) {
-            List<PartitionProduceResponse> partitions = new ArrayList<>(topic.partitionResponses());
-            Map<Integer, PartitionProduceResponse> failed = errors.remove(new TopicKey(topic.name(), topic.topicId()));
-            if (failed != null) {
-                partitions.addAll(failed.values());
-            }
-            topics.add(ProduceResponseBuilder.change(topic)
-                    .partitionResponses(partitions)
-                    .build());
-        }
-        errors.forEach((topic, failed) -> topics.add(new ProduceResponse_TopicProduceResponseBuilder()
-                .name(topic.name())
-                .topicId(topic.id())
-                .partitionResponses(List.copyOf(failed.values()))
-                .build()));
-        return ProduceResponseBuilder.from(response).responses(topics).build();
     }
 }

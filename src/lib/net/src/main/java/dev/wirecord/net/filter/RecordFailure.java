@@ -21,9 +21,8 @@ record RecordFailure(
         long offset,
         @Nullable Exception cause) {
 
-    /** Nothing is wrong with the batch, but earlier ones have used up the limit. Every producer retries this error. */
-    static final RecordFailure DEFERRED =
-            ofBatch(KafkaError.REQUEST_TIMED_OUT, "the request exceeds the record filter's limit; retry this batch");
+    /** Nothing is wrong with the batch, but earlier ones have used up the limit. No client gets this as an error. */
+    static final RecordFailure DEFERRED = ofBatch(KafkaError.NONE, "deferred");
 
     static final RecordFailure UNRESOLVED =
             ofBatch(KafkaError.UNKNOWN_TOPIC_ID, "the record filter cannot resolve the topic id");

@@ -30,9 +30,9 @@ public final class RecordFilter implements Filter {
     }
 
     /**
-     * Returns this filter with another limit on the uncompressed size of the batches that it reads or builds for one request
-     * or response. The default is 16 MiB. Batches beyond the limit are left for the client's retry or next fetch; a batch that
-     * exceeds it alone fails its partition.
+     * Returns this filter with another limit on the uncompressed size of the batches that it reads or builds at a time.
+     * The default is 16 MiB. A larger Produce request is forwarded in pieces, and a larger fetch is cut short; a batch that
+     * exceeds the limit alone fails its partition.
      *
      * @throws IllegalArgumentException if the limit is not positive
      */
@@ -51,7 +51,8 @@ public final class RecordFilter implements Filter {
             return SelectedTopics.resolve(request.entities(), topics, request, context)
                     .thenCompose(selected -> selected.isEmpty()
                             ? next.send(request)
-                            : new ProduceMapping(request, selected, batches(onProduce, context)).send(next));
+                            : new ProduceMapping(request, selected, context, () -> batches(onProduce, context))
+                                    .send(next));
         }
         if (api == ApiKeys.FETCH && !onFetch.equals(UNCHANGED)) {
             return fetch(
