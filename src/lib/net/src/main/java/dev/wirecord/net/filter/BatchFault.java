@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** A filter's exception that says which record batch it could not read, and why. It keeps no reference to the batch. */
 final class BatchFault {
 
-    /** Filters wrap exceptions, and a chain of causes can be a cycle. */
-    private static final int MAX_CAUSES = 10;
-
     private final KafkaError error;
     private final Predicate<RecordBatch> isCulprit;
 
@@ -25,8 +22,7 @@ final class BatchFault {
 
     /** Returns null if the exception is not about a batch. */
     static @Nullable BatchFault of(Throwable failure) {
-        Throwable cause = failure;
-        for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure).toList()) {
             if (cause instanceof MissingLibraryException missing) {
                 String artifact = missing.artifact();
                 return new BatchFault(

@@ -9,6 +9,7 @@ import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.RecordCursor;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +76,10 @@ final class BatchMapper {
      * Maps the records of a batch. Control batches are only verified.
      *
      * @param isWanted selects offsets; the other records are dropped without being mapped
-     * @param endsAtFailure whether the result ends before the first record that fails, instead of only omitting it
+     * @param isFetch whether the consumer reads in order: the result then ends before the first record that fails, instead of
+     *     only omitting it
      */
-    Result map(String topic, RecordBatch batch, LongPredicate isWanted, boolean endsAtFailure) {
+    Result map(String topic, RecordBatch batch, LongPredicate isWanted, boolean isFetch) {
         if (usedBytes >= maxBytes) {
             return Result.failed(RecordFailure.DEFERRED);
         }
@@ -87,7 +89,7 @@ final class BatchMapper {
                 return Result.unchanged(batch.requireValid());
             }
             RecordBatch plain = decompress(batch);
-            Result result = plain == null ? null : new Rewrite(topic, batch, plain).run(isWanted, endsAtFailure);
+            Result result = plain == null ? null : new Rewrite(topic, batch, plain).run(isWanted, isFetch);
             if (result != null) {
                 return result;
             }
@@ -103,7 +105,8 @@ final class BatchMapper {
         } catch (MissingLibraryException e) {
             String message = "the record filter has no library for "
                     + batch.compression().kafkaName();
-            return Result.failed(new RecordFailure(KafkaError.UNSUPPORTED_COMPRESSION_TYPE, message, -1, -1, e));
+            return Result.failed(new RecordFailure(
+                    KafkaError.UNSUPPORTED_COMPRESSION_TYPE, message, -1, -1, e, /* isTemporary= */ true));
         }
     }
 
@@ -159,15 +162,15 @@ final class BatchMapper {
         }
 
         /** Returns null if the changed batch exceeds the limit. */
-        @Nullable Result run(LongPredicate isWanted, boolean endsAtFailure) {
+        @Nullable Result run(LongPredicate isWanted, boolean isFetch) {
             long maxSize = maxBytes - usedBytes + plain.sizeInBytes();
             for (Record record : plain) {
                 if (!failures.isEmpty() && usedBytes >= maxBytes) {
                     failures.add(RecordFailure.DEFERRED);
                     return endBefore(record);
                 }
-                Record mapped = isWanted.test(record.offset()) ? map(record) : null;
-                if (endsAtFailure && !failures.isEmpty()) {
+                Record mapped = isWanted.test(record.offset()) ? map(record) : skip(record, isFetch);
+                if (isFetch && !failures.isEmpty()) {
                     return endBefore(record);
                 }
                 if (builder != null || !record.equals(mapped)) {
@@ -185,27 +188,39 @@ final class BatchMapper {
             return builder == null ? Result.unchanged(batch) : build(plain.lastOffset());
         }
 
+        /** Keeps a last record without its content. If compaction has removed those after it, kafkajs needs it to advance. */
+        private @Nullable Record skip(Record record, boolean isFetch) {
+            return isFetch && plain.magic() >= 2 && index == plain.recordCount() - 1
+                    ? record.withKey(null).withValue(null).withHeaders(List.of())
+                    : null;
+        }
+
         private @Nullable Record map(Record record) {
             try {
                 return Objects.requireNonNull(mapper.map(topic, record, context), "a RecordMapper returned null");
             } catch (RecordRejectedException e) {
                 String message = String.valueOf(e.getMessage());
-                fail(record, shorten(message), null);
+                fail(record, shorten(message), null, /* isTemporary= */ false);
             } catch (Exception e) {
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }
                 // Its text can contain keys, host names or the data of other clients.
-                fail(record, "the record filter failed; the gateway's log has the cause", e);
+                fail(record, "the record filter failed; the gateway's log has the cause", e, isIoFailure(e));
             }
             return null;
         }
 
-        private void fail(Record record, String message, @Nullable Exception cause) {
+        private void fail(Record record, String message, @Nullable Exception cause, boolean isTemporary) {
             usedBytes += FAILURE_COST;
             // Only the first is logged, and stack traces are large.
             Exception logged = failures.isEmpty() ? cause : null;
-            failures.add(new RecordFailure(KafkaError.INVALID_RECORD, message, index, record.offset(), logged));
+            failures.add(
+                    new RecordFailure(KafkaError.INVALID_RECORD, message, index, record.offset(), logged, isTemporary));
+        }
+
+        private static boolean isIoFailure(Exception failure) {
+            return Causes.of(failure).anyMatch(IOException.class::isInstance);
         }
 
         private static String shorten(String message) {

@@ -12,7 +12,9 @@ import dev.wirecord.kafka.FetchResponse.FetchableTopicResponse;
 import dev.wirecord.kafka.FetchResponse.PartitionData;
 import dev.wirecord.kafka.FetchResponseBuilder;
 import dev.wirecord.net.internal.fetch.TopicKey;
+import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
+import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,8 +111,9 @@ final class FetchMapping {
         RecordFailure failure = null;
         try {
             for (RecordBatch batch : records) {
-                boolean isAborted = aborted.isAborted(batch);
-                BatchMapper.Result result = batches.map(topic, batch, offset -> !isAborted && offset >= from, true);
+                BatchMapper.Result result = aborted.isAborted(batch)
+                        ? placeholder(batch)
+                        : batches.map(topic, batch, offset -> offset >= from, true);
                 if (result.failures().isEmpty()) {
                     passed.add(result);
                     continue;
@@ -136,6 +139,18 @@ final class FetchMapping {
                             .records(passed.toRecords())
                             .build());
         }
+    }
+
+    /**
+     * Replaces the records of an aborted batch with one that has no content, without reading them. The consumer discards it,
+     * but kafkajs advances only past the records that it gets.
+     */
+    private static BatchMapper.Result placeholder(RecordBatch batch) {
+        Records empty = RecordBatchBuilder.like(batch.requireValid())
+                .compression(Compression.NONE)
+                .appendAt(batch.lastOffset(), batch.maxTimestamp(), null, null, List.of())
+                .build();
+        return new BatchMapper.Result(empty.buffer(), true, List.of(), batch.lastOffset());
     }
 
     /** Returns whether a batch can have several offsets. That of magic 0 or 1 is not decompressed to find out. */

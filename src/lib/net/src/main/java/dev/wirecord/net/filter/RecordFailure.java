@@ -13,22 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param index the record's index in its batch, or -1 for the whole batch
  * @param offset the record's offset, or -1 for the whole batch
  * @param cause an exception that only the log may show
+ * @param isTemporary whether the fault is the gateway's and may pass, so that the record is probably healthy
  */
 record RecordFailure(
         KafkaError error,
         String message,
         int index,
         long offset,
-        @Nullable Exception cause) {
+        @Nullable Exception cause,
+        boolean isTemporary) {
 
     /** Nothing is wrong with the batch, but earlier ones have used up the limit. No client gets this as an error. */
     static final RecordFailure DEFERRED = ofBatch(KafkaError.NONE, "deferred");
 
-    static final RecordFailure UNRESOLVED =
-            ofBatch(KafkaError.UNKNOWN_TOPIC_ID, "the record filter cannot resolve the topic id");
+    static final RecordFailure UNRESOLVED = new RecordFailure(
+            KafkaError.UNKNOWN_TOPIC_ID,
+            "the record filter cannot resolve the topic id",
+            -1,
+            -1,
+            null,
+            /* isTemporary= */ true);
 
     static RecordFailure ofBatch(KafkaError error, String message) {
-        return new RecordFailure(error, message, -1, -1, null);
+        return new RecordFailure(error, message, -1, -1, null, /* isTemporary= */ false);
     }
 
     boolean isOfBatch() {

@@ -2,6 +2,7 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.record.Record;
+import java.io.IOException;
 
 /** Validates or changes one record for {@link Filter#records}. It must be thread-safe, and must not block. */
 @FunctionalInterface
@@ -15,7 +16,8 @@ public interface RecordMapper {
      * @param topic the topic's name, also if the request has only its id
      * @param record valid until the method returns; its {@link Record#batch() batch} is already decompressed
      * @throws RecordRejectedException to reject the record with a message for the client
-     * @throws Exception to reject the record without a message; the exception is logged
+     * @throws Exception to reject the record without a message; the exception is logged. An {@link IOException}, also as a
+     *     cause, marks an outage: a share group gets the record again only when its lock has expired
      */
     Record map(String topic, Record record, RequestContext context) throws Exception;
 

@@ -34,6 +34,7 @@ final class ShareFetchMapping {
     private final ShareFetchAdditions releases = new ShareFetchAdditions();
 
     private boolean hasFailure;
+    private boolean hasOutage;
     private int passedBytes;
 
     ShareFetchMapping(Request request, SelectedTopics selected, BatchMapper batches) {
@@ -174,17 +175,15 @@ final class ShareFetchMapping {
         }
 
         private void withhold(long first, long last, RecordFailure reason) {
-            // The fault is the gateway's and hits every record. Waiting for their locks to expire keeps a whole
-            // topic from reaching its delivery limit within seconds.
-            boolean isOutage = reason.error() == KafkaError.UNKNOWN_TOPIC_ID
-                    || reason.error() == KafkaError.UNSUPPORTED_COMPRESSION_TYPE;
+            // Each release uses up a delivery attempt, so in an outage the records wait for their locks to expire.
+            hasOutage |= reason.isTemporary();
+            boolean isReleased = !reason.isTemporary() && !(hasOutage && reason.isDeferral());
             for (AcquiredRecords range : acquired.remove(first, last)) {
-                boolean isRedelivery = range.deliveryCount() > 1;
                 if (!reason.isDeferral()) {
                     firstFailure = firstFailure == null ? reason : firstFailure;
-                    failedOnRedelivery |= isRedelivery;
+                    failedOnRedelivery |= range.deliveryCount() > 1;
                 }
-                if (!isOutage || !isRedelivery) {
+                if (isReleased) {
                     releases.release(topicId, data.partitionIndex(), range);
                 }
             }
