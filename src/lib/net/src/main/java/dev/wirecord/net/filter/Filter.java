@@ -5,6 +5,7 @@ import dev.wirecord.entity.PartialRejection;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -68,10 +69,29 @@ public interface Filter {
      * Creates a filter that enforces a policy in every API, by name and by topic id. It {@linkplain PartialRejection rejects}
      * the denied topics, groups and transactional ids of a request, forwards the rest, and drops denied ones from listings. An
      * id that the broker does not know gets UNKNOWN_TOPIC_ID. As with a broker's ACLs, a classic consumer can join its group with
-     * a denied topic in its subscription, and reads the others.
+     * a denied topic in its subscription, and reads the others. Requests that name no such entity pass, so put {@link
+     * #allowClientApis()} before it.
      */
     static Filter authorize(EntityPolicy policy) {
         return new AuthorizingFilter(policy);
+    }
+
+    /**
+     * Creates a filter that passes only the APIs of producers, consumers and share consumers, and those that manage their
+     * topics, groups and transactions. The others get CLUSTER_AUTHORIZATION_FAILED: users, ACLs, quotas, reassignments, changes
+     * to broker configs, Streams groups, the brokers' own APIs, custom APIs, and every API that Kafka adds later.
+     */
+    static Filter allowClientApis() {
+        return allowClientApis(apiKey -> false);
+    }
+
+    /**
+     * Creates a filter as {@link #allowClientApis()} does that passes more APIs.
+     *
+     * @param others returns true for the key of an API whose requests all pass
+     */
+    static Filter allowClientApis(IntPredicate others) {
+        return new ApiAllowList(others);
     }
 
     /**

@@ -7,6 +7,8 @@ import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class FilterChain {
+
+    private static final Logger LOG = System.getLogger(FilterChain.class.getName());
 
     /** The default of clients' request.timeout.ms. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -169,13 +173,22 @@ public final class FilterChain {
      * the client's connection closes.
      *
      * <p>Every client then has the rights of that login, so authenticate clients too: with {@link #withSasl(SaslUsers)}, mutual
-     * TLS or a filter. Their SASL requests are no longer passed through.
+     * TLS or a filter. Their SASL requests are no longer passed through. A warning is logged unless one of the filters is from
+     * {@link Filter#allowClientApis}.
      *
      * @param logins returns the login for a client, such as one for its principal. It is called for each authentication, and
      *     may block
      */
     public FilterChain withUpstreamSasl(Function<? super RequestContext, ? extends SaslLogin> logins) {
-        return with(new Sasl(sasl.users(), sasl.sessionLifetime(), Objects.requireNonNull(logins, "logins")));
+        Objects.requireNonNull(logins, "logins");
+        if (filters.stream().noneMatch(ApiAllowList.class::isInstance)) {
+            LOG.log(
+                    Level.WARNING,
+                    "Every client can use all APIs with the rights of the upstream SASL login, including those that create"
+                            + " users and change broker configs. Add Filter.allowClientApis(), or"
+                            + " Filter.allowClientApis(apiKey -> true) if that is intended.");
+        }
+        return with(new Sasl(sasl.users(), sasl.sessionLifetime(), logins));
     }
 
     private FilterChain with(Sasl newSasl) {
