@@ -15,7 +15,6 @@ public final class ClientConnection {
     private static final Logger LOG = System.getLogger(ClientConnection.class.getName());
 
     private volatile @Nullable String principal;
-    private volatile boolean isAdmittedByBroker;
 
     // Guarded by this.
     private final Map<PerConnectionFilter, Filter> filters = new HashMap<>();
@@ -34,15 +33,6 @@ public final class ClientConnection {
 
     Optional<String> principal() {
         return Optional.ofNullable(principal);
-    }
-
-    /** Notes that the broker needs no authentication on this connection, or has authenticated the client. */
-    void admittedByBroker() {
-        isAdmittedByBroker = true;
-    }
-
-    boolean isAdmittedByBroker() {
-        return isAdmittedByBroker;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -40,6 +41,7 @@ public final class FilterCall {
     private volatile boolean isUpstreamClosed;
     private volatile boolean isLast;
     private volatile boolean isForwarded;
+    private volatile boolean hasValidSession;
     private volatile int backoffMs;
 
     /** What the last filter got for the client's fetch. */
@@ -110,7 +112,7 @@ public final class FilterCall {
         CompletionStage<Response> stage = new FilterStep(connection, this, 0, false).send(first);
         var unused = stage.whenComplete((result, error) -> {
             if (error == null) {
-                end(outcomeOf(result), () -> result);
+                respond(first, result);
             } else if (isUpstreamClosed) {
                 // Most likely a filter has read the body of a disconnect. Clients retry after a disconnect, but not
                 // after UNKNOWN_SERVER_ERROR.
@@ -120,6 +122,28 @@ public final class FilterCall {
                 end(Outcome.FAILED, () -> failure(first, FilterStep.unwrap(error)));
             }
         });
+    }
+
+    private void respond(Request first, Response result) {
+        // The broker decides for a forwarded request, and a client needs the connection's own APIs to authenticate.
+        if (isForwarded
+                || !result.hasBody()
+                || (!first.isCustom() && ServerAuthenticator.CONNECTION_APIS.contains(first.apiKey()))) {
+            end(outcomeOf(result), () -> result);
+            return;
+        }
+        var unused = verifySession(first).whenComplete((valid, error) -> {
+            Response verified = error == null ? result : Response.disconnect();
+            end(outcomeOf(verified), () -> verified);
+        });
+    }
+
+    /** Completes if a filter may serve the client's request itself, and otherwise fails with a disconnect. */
+    CompletionStage<?> verifySession(Request served) {
+        BrokerSession session = connection.brokerSession();
+        return hasValidSession || session.isValid() || !connection.dependsOnBrokerSession()
+                ? CompletableFuture.completedFuture(null)
+                : session.verify(this, connection, served).thenRun(() -> hasValidSession = true);
     }
 
     private static Outcome outcomeOf(Response result) {
@@ -211,6 +235,8 @@ public final class FilterCall {
                     }
                     if (received != null && received.isDisconnect()) {
                         isUpstreamClosed = true;
+                    } else if (received != null) {
+                        connection.brokerSession().observe(outgoing, received);
                     }
                 });
         if (isOwn) {

@@ -35,6 +35,7 @@ public final class FilterConnection implements AutoCloseable {
     private final AtomicReferenceArray<@Nullable FilterState> states;
 
     private final FetchFailures fetchFailures = new FetchFailures();
+    private final BrokerSession brokerSession = new BrokerSession();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
     private final ClientConnection client = new ClientConnection();
@@ -63,7 +64,7 @@ public final class FilterConnection implements AutoCloseable {
 
     /**
      * Sets the host name of the broker that requests are forwarded to. {@linkplain FilterChain#withUpstreamSasl Upstream SASL}
-     * needs it for Kerberos, and with it {@link Filter#serve} rejects the clients that have not authenticated to that broker.
+     * needs it for Kerberos, and with it no filter responds itself to a client without a valid SASL session with that broker.
      */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");
@@ -208,6 +209,15 @@ public final class FilterConnection implements AutoCloseable {
 
     FetchFailures fetchFailures() {
         return fetchFailures;
+    }
+
+    BrokerSession brokerSession() {
+        return brokerSession;
+    }
+
+    /** Returns whether only the broker can tell if the client has authenticated. */
+    boolean dependsOnBrokerSession() {
+        return sasl == null && !brokerHost.isEmpty() && (principal().isEmpty() || brokerSession.canExpire());
     }
 
     /** Returns a negative correlation id, because clients count upwards from 0. */

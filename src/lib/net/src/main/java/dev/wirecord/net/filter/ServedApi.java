@@ -1,16 +1,16 @@
 package dev.wirecord.net.filter;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.ResponseFrame;
-import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.schema.Versions;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -47,7 +47,7 @@ final class ServedApi<Q, R> implements Filter {
             boolean isServed = request.apiKey()
                     == request.codecs().registry().codec(requestType).apiKey();
             return isServed
-                    ? admit(context).thenCompose(admitted -> handler.filter(request, context, next))
+                    ? admit(request, context).thenCompose(admitted -> handler.filter(request, context, next))
                     : next.send(request);
         }
         // A filter that another one creates is not checked at start.
@@ -55,27 +55,9 @@ final class ServedApi<Q, R> implements Filter {
         return next.send(request).thenApply(response -> response.hasBody() ? advertise(request, response) : response);
     }
 
-    /**
-     * Keeps the API from a client that has not authenticated to the broker, if SASL passes through. Before authentication a
-     * broker serves at most one ApiVersions request, and closes the connection at the next.
-     */
-    private static CompletionStage<?> admit(FilterContext context) {
-        if (context.principal().isPresent()
-                || !(context instanceof StepContext own)
-                || own.brokerHost().isEmpty()
-                || own.client().isAdmittedByBroker()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return probe(own).thenCompose(first -> probe(own)).thenRun(own.client()::admittedByBroker);
-    }
-
-    private static CompletionStage<Void> probe(StepContext context) {
-        return context.<ApiVersionsResponse>send(Codecs.CATALOG, new ApiVersionsRequestBuilder().build(), 0)
-                .thenAccept(response -> {
-                    if (response.errorCode() != 0) {
-                        throw EarlyResult.disconnect();
-                    }
-                });
+    /** Verifies the session before the handler runs, and not only before its response is sent. */
+    private static CompletionStage<?> admit(Request request, FilterContext context) {
+        return context instanceof StepContext own ? own.call().verifySession(request) : completedFuture(null);
     }
 
     private Response advertise(Request request, Response response) {
