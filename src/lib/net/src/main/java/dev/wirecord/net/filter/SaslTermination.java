@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,19 +79,26 @@ final class SaslTermination implements Filter {
         Step step = new Step(request, context, authenticator.awaitsRawToken());
         try {
             if (!authenticator.admit(step)) {
-                return completedFuture(
+                return delayIfFailed(
                         request.error(KafkaError.ILLEGAL_SASL_STATE).thenDisconnect());
             }
         } catch (ProtocolException e) {
             return completedFuture(reject(step, e.getMessage()));
         }
         if (step.isSasl()) {
-            return SaslThreads.call(() -> authenticate(step));
+            return SaslThreads.call(() -> authenticate(step)).thenCompose(this::delayIfFailed);
         }
         if (request.apiKey() != ApiKeys.API_VERSIONS) {
             return next.send(request);
         }
         return sendApiVersions(request, next);
+    }
+
+    private CompletionStage<Response> delayIfFailed(Response response) {
+        return authenticator.hasFailed()
+                ? new CompletableFuture<Response>()
+                        .completeOnTimeout(response, ServerAuthenticator.FAILURE_DELAY.toNanos(), TimeUnit.NANOSECONDS)
+                : completedFuture(response);
     }
 
     private CompletionStage<Response> sendApiVersions(Request request, Next next) {

@@ -32,6 +32,9 @@ public final class ServerAuthenticator {
     public static final Set<Integer> CONNECTION_APIS =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
+    /** Slows down password guessing. It is the default of a broker's connection.failed.authentication.delay.ms. */
+    public static final Duration FAILURE_DELAY = Duration.ofMillis(100);
+
     private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
 
     /** A request or raw token, and the connection that it arrived on. Its {@code toString} must reveal no secret. */

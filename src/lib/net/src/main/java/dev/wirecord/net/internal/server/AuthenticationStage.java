@@ -41,6 +41,7 @@ final class AuthenticationStage implements Handler {
         }
         PipelineStep step = new PipelineStep(request);
         if (!authenticator.admit(step)) {
+            request.session().pause(ServerAuthenticator.FAILURE_DELAY);
             return dispatcher.knows(request.id())
                     ? dispatcher
                             .responses()

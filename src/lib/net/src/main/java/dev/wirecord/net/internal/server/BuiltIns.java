@@ -41,7 +41,11 @@ final class BuiltIns implements RuleChain.Terminal {
         }
         PipelineStep step = new PipelineStep(request);
         if (step.isSasl()) {
-            return authenticate(step).now();
+            PipelineResponse response = authenticate(step);
+            if (authenticator.hasFailed()) {
+                request.session().pause(ServerAuthenticator.FAILURE_DELAY);
+            }
+            return response.now();
         }
         // A broker handles one request of a connection at a time: a Fetch never sees a Produce that came after it.
         request.session().await(previous);
