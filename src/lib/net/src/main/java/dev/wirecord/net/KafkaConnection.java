@@ -130,6 +130,14 @@ public final class KafkaConnection implements AutoCloseable {
         return brokerVersions;
     }
 
+    /**
+     * Returns false once the connection has been closed or lost, or a request has timed out. It never opens again. A peer that
+     * has vanished without closing its socket is noticed only when a request times out.
+     */
+    public boolean isOpen() {
+        return inFlight.isOpen();
+    }
+
     private void requireResponse(Object request, Class<?> response) {
         MessageCodec<?> known =
                 registry.response(registry.codec(request.getClass()).apiKey());

@@ -11,6 +11,7 @@ import dev.wirecord.net.internal.transport.Threads;
 import dev.wirecord.net.rule.Rules;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,6 +107,30 @@ public final class KafkaProxy implements ScriptedBroker {
     @Override
     public Exchanges exchanges() {
         return exchanges;
+    }
+
+    /**
+     * Waits until the proxy has been closed. Its threads are daemon threads, so the {@code main} method of a service calls this
+     * to keep the process alive.
+     *
+     * @throws InterruptedException if the thread is interrupted; the proxy stays open
+     */
+    public void awaitClose() throws InterruptedException {
+        dispatcher.awaitClose();
+    }
+
+    /**
+     * Stops accepting connections, responds to the requests that have arrived, and then closes as {@link #close} does. A later
+     * request is not handled, and its client sees the connection close. Do not call this from a filter or rule, which it would wait
+     * for.
+     *
+     * @return false if responses were still due at the timeout, or the thread was interrupted
+     * @throws IllegalArgumentException if the timeout is negative
+     */
+    public boolean closeGracefully(Duration timeout) {
+        boolean isFinished = dispatcher.connections().finishCalls(timeout, server::stopAccepting);
+        close();
+        return isFinished;
     }
 
     /** Closes all connections, after forwarding the acks=0 requests that have arrived. Forwarding stops after 5 seconds. */

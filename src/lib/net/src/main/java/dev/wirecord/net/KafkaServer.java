@@ -16,6 +16,7 @@ import dev.wirecord.net.rule.Rules;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -86,6 +87,30 @@ public final class KafkaServer implements ScriptedBroker {
     @Override
     public Rules rules() {
         return dispatcher.rules();
+    }
+
+    /**
+     * Waits until the server has been closed. Its threads are daemon threads, so the {@code main} method of a service calls this
+     * to keep the process alive.
+     *
+     * @throws InterruptedException if the thread is interrupted; the server stays open
+     */
+    public void awaitClose() throws InterruptedException {
+        dispatcher.awaitClose();
+    }
+
+    /**
+     * Stops accepting connections, responds to the requests that have arrived, and then closes as {@link #close} does. A later
+     * request is not handled, and its client sees the connection close. Do not call this from a handler, which it would wait
+     * for.
+     *
+     * @return false if responses were still due at the timeout, or the thread was interrupted
+     * @throws IllegalArgumentException if the timeout is negative
+     */
+    public boolean closeGracefully(Duration timeout) {
+        boolean isFinished = dispatcher.connections().finishCalls(timeout, acceptor::stopAccepting);
+        close();
+        return isFinished;
     }
 
     @Override

@@ -128,6 +128,10 @@ public final class InFlightRequests {
         return broker;
     }
 
+    public synchronized boolean isOpen() {
+        return failure == null;
+    }
+
     int nextCorrelationId() {
         return correlationIds.getAndIncrement();
     }

@@ -43,6 +43,11 @@ public final class ClientSocket {
     /** False while the reader is certain to hold no request with acks=0, as in a handler that blocks. */
     private volatile boolean readerMayHoldAcksZero;
 
+    /** Whether the reader has handled all that it has read. */
+    private volatile boolean awaitsRequest;
+
+    private volatile boolean isFinishing;
+
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
     public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
             throws IOException {
@@ -87,6 +92,7 @@ public final class ClientSocket {
      * @param onEndOfInput runs if the client closes its side, before the remaining responses are sent
      */
     public void serve(Handler pipeline, Runnable onEndOfInput) throws IOException {
+        dispatcher.connections().add(this);
         try {
             readRequests(pipeline, onEndOfInput);
         } catch (SocketException e) {
@@ -94,7 +100,11 @@ public final class ClientSocket {
             stop();
             throw e;
         } finally {
-            finish();
+            try {
+                finish();
+            } finally {
+                dispatcher.connections().remove(this);
+            }
         }
     }
 
@@ -102,7 +112,13 @@ public final class ClientSocket {
         FrameInput frames = FrameInput.requests(transport.in());
         while (queue.acceptsRequests()) {
             readerMayHoldAcksZero = true;
-            if (!frames.next(ANY_SIZE)) {
+            awaitsRequest = !frames.hasBuffered();
+            if (isFinishing) {
+                rejectCallsIfCaughtUp();
+            }
+            boolean hasRequest = frames.next(ANY_SIZE);
+            awaitsRequest = false;
+            if (!hasRequest) {
                 stopReading();
                 onEndOfInput.run();
                 return;
@@ -225,6 +241,31 @@ public final class ClientSocket {
         responder.discardResponses();
         session.startDraining();
         transport.shutdownInputIfIdle(idleTime);
+    }
+
+    /**
+     * Takes one step of a graceful close, and returns true once all responses are sent and the output is closed.
+     *
+     * @param readsBacklog whether the requests that wait in the socket are still handled
+     */
+    boolean finishCalls(boolean readsBacklog) {
+        isFinishing = true;
+        if (readsBacklog) {
+            rejectCallsIfCaughtUp();
+        } else {
+            queue.rejectCalls();
+        }
+        boolean isFinished = queue.discardIfFinished();
+        if (isFinished) {
+            transport.shutdownOutput();
+        }
+        return isFinished;
+    }
+
+    private void rejectCallsIfCaughtUp() {
+        if (awaitsRequest && !transport.hasUnreadInput()) {
+            queue.rejectCalls();
+        }
     }
 
     /** Returns false if no request with acks=0 is waiting to be handled. */

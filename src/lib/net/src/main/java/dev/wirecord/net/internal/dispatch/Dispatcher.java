@@ -11,6 +11,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -28,6 +29,8 @@ public final class Dispatcher {
     private final ExchangeLog log;
     private final Optional<FilterChain> filters;
     private final MetricsReporter metrics;
+    private final OpenConnections connections = new OpenConnections();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicLong undecoded = new AtomicLong();
 
     /**
@@ -70,6 +73,10 @@ public final class Dispatcher {
 
     public Instrumentation instrumentation() {
         return instrumentation;
+    }
+
+    public OpenConnections connections() {
+        return connections;
     }
 
     public ExchangeLog log() {
@@ -126,7 +133,16 @@ public final class Dispatcher {
 
     /** Interrupts the handlers that are still running, and closes the recordings. */
     public void close() {
-        threads.shutdownNow();
-        log.close(threads);
+        try {
+            threads.shutdownNow();
+            log.close(threads);
+        } finally {
+            closed.countDown();
+        }
+    }
+
+    /** Waits until {@link #close} has finished. */
+    public void awaitClose() throws InterruptedException {
+        closed.await();
     }
 }

@@ -34,6 +34,7 @@ final class ResponseQueue {
     private @Nullable PipelineRequest sending;
     private boolean acceptsRequests = true;
     private boolean isDiscarding;
+    private boolean isFinishing;
 
     ResponseQueue(int maxInFlight) {
         this.maxInFlight = maxInFlight;
@@ -61,6 +62,9 @@ final class ResponseQueue {
     synchronized boolean add(PipelineRequest request) {
         if (isDiscarding) {
             return !request.exchange().expectsResponse();
+        }
+        if (isFinishing && request.exchange().expectsResponse()) {
+            return false;
         }
         inFlight++;
         requestBytes += request.exchange().frame().remaining();
@@ -165,6 +169,19 @@ final class ResponseQueue {
     synchronized void rejectRequests() {
         acceptsRequests = false;
         notifyAll();
+    }
+
+    /** Accepts no more requests that expect a response. */
+    synchronized void rejectCalls() {
+        isFinishing = true;
+    }
+
+    /** Stops handing out responses if {@link #rejectCalls} has left none to send, and returns whether it has stopped. */
+    synchronized boolean discardIfFinished() {
+        if (isFinishing && due.isEmpty()) {
+            discardResponses();
+        }
+        return isDiscarding;
     }
 
     /** Stops handing out responses. Requests with acks=0 need none, and are still accepted. */

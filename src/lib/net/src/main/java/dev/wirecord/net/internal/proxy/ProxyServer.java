@@ -91,6 +91,10 @@ public final class ProxyServer {
         }
     }
 
+    public void stopAccepting() {
+        cluster.ports().forEach(ProxyPort::stopAccepting);
+    }
+
     /** Drains the connections, and closes them and all ports. */
     public void close() {
         discovery.stop();
@@ -115,7 +119,7 @@ public final class ProxyServer {
             connections.forEach(connection -> connection.drain(DRAIN_IDLE_TIME));
             // The first pause also lets the ports accept the connections in their backlog.
             Thread.sleep(DRAIN_POLL_MS);
-            cluster.ports().forEach(ProxyPort::stopAccepting);
+            stopAccepting();
             elapsed = Duration.ofNanos(System.nanoTime() - start);
             isDrained = connections.isEmpty()
                     || (elapsed.compareTo(DRAIN_IDLE_TIME) > 0
