@@ -4,6 +4,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.RejectedValues;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -154,6 +155,10 @@ public final class FilterCall {
     }
 
     private Response failure(Request failed, Throwable cause) {
+        if (failed.isCustom() && RejectedValues.caused(cause) && hasRejectedValue(failed)) {
+            log(Level.INFO, failed, "invalid", () -> "Rejected the invalid " + failed, cause);
+            return failed.error(KafkaError.INVALID_REQUEST);
+        }
         String malformation = malformation(failed, cause);
         if (malformation != null) {
             // The client's fault, which needs no stack trace.
@@ -181,6 +186,15 @@ public final class FilterCall {
             backoffMs = DISCONNECT_BACKOFF_MS;
         }
         return result;
+    }
+
+    private static boolean hasRejectedValue(Request failed) {
+        try {
+            failed.body();
+            return false;
+        } catch (RuntimeException e) {
+            return RejectedValues.caused(e);
+        }
     }
 
     private void log(Level level, Request failed, String kind, Supplier<String> message, @Nullable Throwable cause) {

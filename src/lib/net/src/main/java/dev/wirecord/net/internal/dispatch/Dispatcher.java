@@ -3,7 +3,6 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RequestId;
-import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.rule.Rules;
@@ -120,7 +119,7 @@ public final class Dispatcher {
     }
 
     /** Counts an exchange whose request or response cannot be decoded, once. */
-    public void countUndecoded(PipelineRequest request, @Nullable KafkaCodecException reason) {
+    public void countUndecoded(PipelineRequest request, @Nullable RuntimeException reason) {
         if (request.markUndecodable()) {
             undecoded.incrementAndGet();
             LOG.log(Level.DEBUG, () -> "Cannot decode " + request + " or its response", reason);

@@ -13,9 +13,11 @@ import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.limits.ThrottledLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -23,6 +25,7 @@ import java.util.function.UnaryOperator;
 public final class ResponseFactory {
     private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
 
+    private final ThrottledLog log = new ThrottledLog(ResponseFactory.class, Duration.ofMinutes(1));
     private final Frames frames;
     private final ErrorResponses errors;
 
@@ -77,6 +80,20 @@ public final class ResponseFactory {
                     Level.WARNING,
                     "Cannot respond to " + request + " with " + error + ", so its connection is closed",
                     e);
+            return PipelineResponse.close();
+        }
+    }
+
+    /** Responds to a request whose record cannot be created, or closes the connection if no response can carry an error. */
+    PipelineResponse invalid(PipelineRequest request, RuntimeException cause) {
+        log.log(Level.INFO, "invalid " + request.id().apiKey(), () -> "Rejected the invalid " + request, cause);
+        request.markFailed(Outcome.FAILED);
+        try {
+            return errors.createFrame(request.exchange().frame(), KafkaError.INVALID_REQUEST)
+                    .<PipelineResponse>map(PipelineResponse.Frame::new)
+                    .orElse(PipelineResponse.close());
+        } catch (KafkaCodecException e) {
+            // The bytes after the rejected value are malformed.
             return PipelineResponse.close();
         }
     }

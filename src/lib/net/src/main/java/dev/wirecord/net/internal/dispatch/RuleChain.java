@@ -7,6 +7,7 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.net.internal.InjectedError;
+import dev.wirecord.net.internal.RejectedValues;
 import dev.wirecord.net.internal.fetch.SessionPartitions;
 import dev.wirecord.net.rule.Action;
 import dev.wirecord.net.rule.Decision;
@@ -67,7 +68,10 @@ public final class RuleChain implements Handler {
         RequestFrame<?> decoded;
         try {
             decoded = request.decode();
-        } catch (KafkaCodecException e) {
+        } catch (RuntimeException e) {
+            if (RejectedValues.caused(e) && !terminal.serves(request.id().apiKey())) {
+                return responses.invalid(request, e).now();
+            }
             // The terminal decides: a proxy forwards the request, a server closes the connection.
             dispatcher.countUndecoded(request, e);
             return terminal.handle(request);
