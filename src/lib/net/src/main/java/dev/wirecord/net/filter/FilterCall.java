@@ -54,6 +54,7 @@ public final class FilterCall {
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
     private @Nullable Outcome outcome;
+    private boolean expectsRetry;
     private int upstreamCalls;
     private long spentNanos;
     private long runningSince = startNanos;
@@ -141,8 +142,8 @@ public final class FilterCall {
 
     /** Completes if a filter may serve the client's request itself, and otherwise fails with a disconnect. */
     CompletionStage<?> verifySession(Request served) {
-        BrokerSession session = connection.brokerSession();
-        return hasValidSession || session.isValid() || !connection.dependsOnBrokerSession()
+        UpstreamSession session = connection.upstreamSession();
+        return hasValidSession || session.isValid() || !connection.dependsOnUpstreamSession()
                 ? CompletableFuture.completedFuture(null)
                 : session.verify(this, connection, served).thenRun(() -> hasValidSession = true);
     }
@@ -181,7 +182,7 @@ public final class FilterCall {
             return connection.fetchFailures().respond(failed, fetched, cause);
         }
         Response result =
-                FailureResponses.afterException(failed, cause, isForwarded, error -> closeIfRetried(failed, error));
+                FailureResponses.afterException(failed, cause, isForwarded, error -> noteError(failed, error));
         if (result.isDisconnect() && failed.expectsResponse()) {
             backoffMs = DISCONNECT_BACKOFF_MS;
         }
@@ -250,7 +251,7 @@ public final class FilterCall {
                     if (received != null && received.isDisconnect()) {
                         isUpstreamClosed = true;
                     } else if (received != null) {
-                        connection.brokerSession().observe(outgoing, received);
+                        connection.upstreamSession().observe(outgoing, received);
                     }
                 });
         if (isOwn) {
@@ -318,22 +319,25 @@ public final class FilterCall {
                     () -> "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
                             + " from " + connection.remoteAddress(),
                     null);
-            closeIfRetried(expired, KafkaError.REQUEST_TIMED_OUT);
+            noteError(expired, KafkaError.REQUEST_TIMED_OUT);
             return FailureResponses.afterTimeout(expired);
         });
         return timeoutNanos;
     }
 
-    /**
-     * Makes this the last call if a producer sends a batch again after an error that the chain has created. Its next batches
-     * may already be in the socket, and once a broker has stored one of them, it rejects or drops the earlier sequence numbers.
-     */
-    void closeIfRetried(Request failed, KafkaError error) {
+    /** Raises the connection's {@link RetryFence} if a producer retries an error that the chain is about to create. */
+    void noteError(Request failed, KafkaError error) {
         // After MESSAGE_TOO_LARGE, the Java producer splits the batch.
-        if (failed.isKafkaApi(ApiKeys.PRODUCE)
-                && failed.expectsResponse()
-                && (error.isRetriable() || error == KafkaError.MESSAGE_TOO_LARGE)) {
-            closeAfterResponse();
+        if (!failed.isKafkaApi(ApiKeys.PRODUCE) || !(error.isRetriable() || error == KafkaError.MESSAGE_TOO_LARGE)) {
+            return;
+        }
+        Request first;
+        synchronized (this) {
+            first = expectsRetry ? null : request;
+            expectsRetry = true;
+        }
+        if (first != null && first.isKafkaApi(ApiKeys.PRODUCE) && first.expectsResponse()) {
+            connection.retryFence().raise(first);
         }
     }
 

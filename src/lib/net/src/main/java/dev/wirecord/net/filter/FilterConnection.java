@@ -35,7 +35,8 @@ public final class FilterConnection implements AutoCloseable {
     private final AtomicReferenceArray<@Nullable FilterState> states;
 
     private final FetchFailures fetchFailures = new FetchFailures();
-    private final BrokerSession brokerSession = new BrokerSession();
+    private final RetryFence retryFence = new RetryFence();
+    private final UpstreamSession upstreamSession = new UpstreamSession();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
     private final ClientConnection client = new ClientConnection();
@@ -161,7 +162,13 @@ public final class FilterConnection implements AutoCloseable {
         } else {
             Frames frames = codecs.isLimited(exchange.id().apiKey()) ? codecs.headers() : codecs.frames();
             RequestHeader header = frames.decodeRequestHeader(frame.whole());
-            call.start(new Request(codecs, header, frame, exchange.expectsResponse()));
+            Request request = new Request(codecs, header, frame, exchange.expectsResponse());
+            if (retryFence.admits(request)) {
+                call.start(request);
+            } else {
+                refuseRequests();
+                disconnect(call, "a Produce request would overtake one that the client has to retry");
+            }
         }
     }
 
@@ -211,13 +218,17 @@ public final class FilterConnection implements AutoCloseable {
         return fetchFailures;
     }
 
-    BrokerSession brokerSession() {
-        return brokerSession;
+    RetryFence retryFence() {
+        return retryFence;
+    }
+
+    UpstreamSession upstreamSession() {
+        return upstreamSession;
     }
 
     /** Returns whether only the broker can tell if the client has authenticated. */
-    boolean dependsOnBrokerSession() {
-        return sasl == null && !brokerHost.isEmpty() && (principal().isEmpty() || brokerSession.canExpire());
+    boolean dependsOnUpstreamSession() {
+        return sasl == null && !brokerHost.isEmpty() && (principal().isEmpty() || upstreamSession.canExpire());
     }
 
     /** Returns a negative correlation id, because clients count upwards from 0. */

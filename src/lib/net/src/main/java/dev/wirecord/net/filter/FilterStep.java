@@ -95,7 +95,7 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
         if (!isOwn && Fetches.isFetch(request) && !Fetches.isIncremental(request)) {
             call.backOff();
         }
-        call.closeIfRetried(request, error);
+        call.noteError(request, error);
         return request.error(error);
     }
 

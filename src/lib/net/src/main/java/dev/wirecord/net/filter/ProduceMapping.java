@@ -181,7 +181,7 @@ final class ProduceMapping {
         if (name != null && first.cause() != null) {
             first.log(request, name, partition);
         }
-        StepContext.closeIfRetried(context, request, first.error());
+        StepContext.noteError(context, request, first.error());
         results.fail(new TopicKey(topic.name(), topic.topicId()), partition, failures);
     }
 

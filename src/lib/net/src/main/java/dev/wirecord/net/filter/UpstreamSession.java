@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
  * What a connection knows about the client's SASL session with the broker, if SASL passes through. A filter may serve a request
  * itself only if the broker would have served it. Thread-safe.
  */
-final class BrokerSession {
+final class UpstreamSession {
 
     private volatile boolean isAuthenticated;
     private volatile boolean canExpire;
