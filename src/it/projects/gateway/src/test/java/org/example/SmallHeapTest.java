@@ -134,8 +134,8 @@ class SmallHeapTest {
                     repeat(this::exceedTheFrameLimit),
                     repeat(() -> pipelineFetches(0)),
                     repeat(() -> pipelineFetches(2)),
-                    repeat(() -> produceToTheMaskedTopic(aboveTheLimit, Errors.MESSAGE_TOO_LARGE)),
-                    repeat(() -> produceToTheMaskedTopic(belowTheLimit, Errors.NONE)));
+                    repeat(() -> produceToTheMaskedTopic(aboveTheLimit, Set.of(Errors.MESSAGE_TOO_LARGE))),
+                    repeat(() -> produceToTheMaskedTopic(belowTheLimit, Set.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.MESSAGE_TOO_LARGE))));
 
             boolean isLast = false;
             for (int i = 0; !isLast; i++) {
@@ -205,13 +205,13 @@ class SmallHeapTest {
         return null;
     }
 
-    /** Sends a batch to each of 500 partitions. The first uses up the limit on decompression, so the others are deferred. */
-    private Void produceToTheMaskedTopic(MemoryRecords batch, Errors first) throws IOException {
+    /** Sends a batch to each of 500 partitions. Only the first exists, and those after the limit for a request are too large. */
+    private Void produceToTheMaskedTopic(MemoryRecords batch, Set<Errors> expected) throws IOException {
         try (Socket socket = connect()) {
             RequestHeader header = send(socket, PRODUCE_VERSION, produce("payments", 500, batch));
 
             assertEquals(
-                    Set.of(first, Errors.REQUEST_TIMED_OUT),
+                    expected,
                     receive(socket, header).errorCounts().keySet());
         }
         return null;

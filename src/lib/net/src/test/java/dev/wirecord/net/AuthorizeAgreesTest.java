@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.KafkaError;
@@ -53,6 +55,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -74,6 +77,7 @@ class AuthorizeAgreesTest {
 
     private static KafkaBroker broker;
     private static KafkaProxy proxy;
+    private static KafkaProxy gateway;
 
     @BeforeAll
     static void start() throws Exception {
@@ -90,8 +94,13 @@ class AuthorizeAgreesTest {
                     ? KafkaError.GROUP_AUTHORIZATION_FAILED
                     : KafkaError.TOPIC_AUTHORIZATION_FAILED;
         });
-        proxy = KafkaProxy.builder(brokers).filter(denySecret).start();
+        gateway = KafkaProxy.builder(brokers)
+                .filter(Filter.allowClientApis())
+                .filter(denySecret)
+                .start();
         // end::manual[]
+        // Without the allow list, so that the policy is compared in the operators' APIs too.
+        proxy = KafkaProxy.builder(brokers).filter(denySecret).start();
         try (Admin admin = admin(brokers)) {
             List<String> topics = List.of(OPEN, BY_ACL, BY_FILTER);
             CreateTopicsResult created = admin.createTopics(topics.stream()
@@ -134,6 +143,7 @@ class AuthorizeAgreesTest {
 
     @AfterAll
     static void stop() {
+        gateway.close();
         proxy.close();
         broker.close();
     }
@@ -153,6 +163,20 @@ class AuthorizeAgreesTest {
         assertEquals(expected, adminCalls(proxy.address(), BY_FILTER));
         expected.forEach((call, outcomes) -> assertTrue(outcomes.endsWith("AuthorizationException"), call));
         Page.read("filters.md").assertShowsExamplesOf(AuthorizeAgreesTest.class);
+    }
+
+    @Test
+    void theManualsGatewayHidesTheDeniedTopicAndTheUsers() throws Exception {
+        try (Admin admin = admin(gateway.address())) {
+            Set<String> topics = admin.listTopics().names().get();
+            assertTrue(topics.contains(OPEN) && !topics.contains(BY_FILTER), topics::toString);
+            assertInstanceOf(
+                    ClusterAuthorizationException.class,
+                    assertThrows(
+                                    ExecutionException.class,
+                                    admin.describeUserScramCredentials().all()::get)
+                            .getCause());
+        }
     }
 
     private static Map<String, String> adminCalls(String address, String denied) throws Exception {

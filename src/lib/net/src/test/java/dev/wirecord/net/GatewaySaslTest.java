@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
@@ -132,6 +133,7 @@ class GatewaySaslTest {
     private static KafkaProxy startProxy(String brokers, SaslUsers users, String password) {
         // tag::proxy[]
         KafkaProxy proxy = KafkaProxy.builder(brokers)
+                .filter(Filter.allowClientApis())
                 .sasl(users)
                 .clusterSasl(SaslLogin.scramSha512("gateway", password))
                 .start();
@@ -205,9 +207,9 @@ class GatewaySaslTest {
         CompletableFuture<String> vault = new CompletableFuture<>();
         SaslUsers users = SaslUsers.fromPasswords(user -> Optional.of(vault.join()));
 
-        List<Filter> filters = List.of();
+        Filter policy = Filter.authorize((type, name, context) -> KafkaError.NONE);
         // tag::chain[]
-        FilterChain chain = FilterChain.of(filters)
+        FilterChain chain = FilterChain.of(Filter.allowClientApis(), policy)
                 .withSasl(users, Duration.ofHours(1))
                 .withUpstreamSasl(client -> loginOf(client.principal().orElseThrow()));
         // end::chain[]

@@ -17,6 +17,7 @@ import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.FetchResponseBuilder;
+import dev.wirecord.kafka.FetchResponse_AbortedTransactionBuilder;
 import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
 import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.MetadataRequest;
@@ -39,9 +40,11 @@ import dev.wirecord.kafka.ShareFetchResponseBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_AcquiredRecordsBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.ShareFetchResponse_ShareFetchableTopicResponseBuilder;
+import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.net.URL;
@@ -56,6 +59,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -94,7 +98,8 @@ class RecordFilterTest {
         return switch (value) {
             case "bad" -> throw new RecordRejectedException(context.clientId() + " must not write bad to " + topic);
             case "wordy" -> throw new RecordRejectedException("w".repeat(40_000));
-            case "bug" -> throw new IOException("the key is hunter2");
+            case "bug" -> throw new IllegalStateException("the key is hunter2");
+            case "outage" -> throw new UncheckedIOException(new IOException("the key store is down"));
             case "same" -> record;
             case "huge" -> record.withValue(ByteBuffer.allocate(LIMIT));
             default -> record.withValue(UTF_8.encode(value + "!"));
@@ -103,7 +108,9 @@ class RecordFilterTest {
 
     private final List<Object> forwarded = new ArrayList<>();
 
+    private FilterChain chain = FilterChain.of(filter());
     private FilterConnection connection = connect(filter());
+    private int disconnects;
     private int fetchVersion = 13;
     private Object fetched = new FetchResponseBuilder().build();
 
@@ -154,6 +161,8 @@ class RecordFilterTest {
                         .toList());
         assertEquals(List.of("0=milk!"), read(stored().get(0)));
         assertEquals(garbage, stored().get(1));
+        produce(13, topic(ORDERS, batch(0, "bread")));
+        assertEquals(0, disconnects, "no producer retries INVALID_RECORD");
     }
 
     @Test
@@ -229,24 +238,83 @@ class RecordFilterTest {
         assertEquals(Records.EMPTY, shared.records());
         assertEquals(List.of(), shared.acquiredRecords());
         shareFetch(id, batch(0, "tea"), acquired(0, 0, 2));
-        assertEquals(List.of("0-0"), released());
+        assertEquals(List.of(), released(), "an outage must not use up the delivery attempts");
         shareFetch(id, Records.EMPTY);
-        assertEquals(List.of(), released(), "a lasting failure must not use up the delivery attempts at once");
+        assertEquals(List.of(), released());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
-    void theLimitIsPerRequest(String type) throws Exception {
+    void aRequestAboveTheLimitIsForwardedInPieces(String type) throws Exception {
         Records fits = batch(type, 0, "x".repeat(LIMIT * 2 / 5));
         Records bomb = batch(type, 0, "x".repeat(LIMIT * 20));
 
         assertEquals(
-                List.of(Errors.NONE, Errors.NONE, Errors.REQUEST_TIMED_OUT),
-                errors(produce(13, topic(ORDERS, fits, fits, fits))));
-        assertEquals(
-                List.of(Errors.MESSAGE_TOO_LARGE, Errors.REQUEST_TIMED_OUT),
-                errors(produce(13, topic(ORDERS, bomb, fits))));
-        assertEquals(2, stored().size());
+                Collections.nCopies(6, Errors.NONE),
+                errors(produce(13, topic(ORDERS, fits, fits, fits, fits, fits), topic(OTHER, bomb))));
+        assertEquals(List.of("-1 [0, 1]", "-1 [2, 3]", "-1 [4, 0]"), pieces());
+        assertEquals(0, disconnects);
+
+        forwarded.clear();
+        assertEquals(List.of(Errors.NONE, Errors.MESSAGE_TOO_LARGE), errors(produce(13, topic(ORDERS, bomb, fits))));
+        assertEquals(List.of("-1 [1]"), pieces());
+        produce(13, topic(ORDERS, batch(0, "tea")));
+        assertEquals(1, disconnects, "the Java producer splits the batch, and sends it again");
+    }
+
+    /** Returns the acks and the partitions of each forwarded request. */
+    private List<String> pieces() {
+        return forwarded.stream()
+                .map(ProduceRequest.class::cast)
+                .map(piece -> piece.acks() + " "
+                        + piece.topicData().stream()
+                                .flatMap(topic -> topic.partitionData().stream())
+                                .map(partition -> partition.index())
+                                .toList())
+                .toList();
+    }
+
+    @Test
+    void withoutAcksEachPieceButTheLastWaitsForAResponse() throws Exception {
+        Records fits = batch("lz4", 0, "x".repeat(LIMIT * 3 / 5));
+
+        Response response = send(0, 12, request(0, topic(ORDERS, fits, fits, fits)));
+
+        assertFalse(response.hasBody() || response.closesConnection());
+        assertEquals(List.of("1 [0]", "1 [1]", "0 [2]"), pieces());
+    }
+
+    @Test
+    void theNextRequestWaitsForTheLastPiece() throws Exception {
+        Records fits = batch("lz4", 0, "x".repeat(LIMIT * 3 / 5));
+        ByteBuffer frame = copy(new Frames(REGISTRY)
+                .gatherRequest(new RequestHeader(0, 12, 1, "billing"), request(-1, topic(ORDERS, fits, fits))));
+        CompletableFuture<Boolean> gate = new CompletableFuture<>();
+
+        FilterCall call =
+                connection.handle(frame, piece -> broker(piece).thenCombine(gate, (response, open) -> response));
+
+        assertEquals(List.of("-1 [0]"), pieces());
+        assertFalse(call.forwarded().toCompletableFuture().isDone());
+        gate.complete(true);
+        assertEquals(List.of("-1 [0]", "-1 [1]"), pieces());
+        assertTrue(call.forwarded().toCompletableFuture().isDone());
+    }
+
+    @Test
+    void allPiecesOfARequestHaveALimitToo() throws Exception {
+        Records[] batches = new Records[7000];
+        Arrays.fill(batches, batch("zstd", 0, "x".repeat(LIMIT * 9 / 10)));
+        connection = connect(Filter.records("orders"::equals, (topic, record, context) -> record, MARK)
+                .withMaxUncompressedBytes(LIMIT));
+
+        List<Errors> errors = errors(produce(12, topic(ORDERS, batches)));
+
+        // A piece counts with the whole limit.
+        int passed = (256 << 20) / LIMIT + 1;
+        assertEquals(passed, stored().size());
+        assertEquals(passed, Collections.frequency(errors, Errors.NONE));
+        assertEquals(batches.length - passed, Collections.frequency(errors, Errors.MESSAGE_TOO_LARGE));
     }
 
     @Test
@@ -350,6 +418,67 @@ class RecordFilterTest {
     }
 
     @Test
+    void anAbortedBatchKeepsItsLastOffsetButNoContent() throws Exception {
+        SimpleRecord secret = new SimpleRecord(
+                1000, UTF_8.encode("key"), ByteBuffer.allocate(LIMIT), new Header[] {new RecordHeader("h", new byte[1])
+                });
+        FetchResponse.PartitionData aborted = new FetchResponse_PartitionDataBuilder()
+                .abortedTransactions(List.of(new FetchResponse_AbortedTransactionBuilder()
+                        .producerId(7)
+                        .build()))
+                .records(of(MemoryRecords.withTransactionalRecords(
+                        Compression.gzip().build(), 7, (short) 3, 0, secret, secret, secret)))
+                .build();
+        fetched = new FetchResponseBuilder()
+                .responses(List.of(new FetchResponse_FetchableTopicResponseBuilder()
+                        .topicId(ORDERS)
+                        .partitions(List.of(aborted))
+                        .build()))
+                .build();
+
+        Records result = ((FetchResponse)
+                        send(1, 13, new FetchRequestBuilder().build()).body())
+                .responses()
+                .get(0)
+                .partitions()
+                .get(0)
+                .records();
+
+        assertEquals(List.of("2=null"), read(result));
+        RecordBatch batch = kafka(result).firstBatch();
+        assertEquals(List.of(7L, true), List.of(batch.producerId(), batch.isTransactional()));
+        assertFalse(batch.iterator().next().hasKey());
+        assertEquals(0, batch.iterator().next().headers().length);
+    }
+
+    @Test
+    void aBatchWhoseEndIsCompactedAwayKeepsARecordWithoutContent() throws Exception {
+        Records compacted = new RecordBatchBuilder()
+                .append(1000, null, "bug".getBytes(UTF_8))
+                .append(1000, null, "bug".getBytes(UTF_8))
+                .lastOffset(5)
+                .build();
+
+        Records result = fetch(ORDERS, 3, compacted).get(0).records();
+
+        assertEquals(List.of("1=null"), read(result));
+        assertEquals(6, kafka(result).firstBatch().nextOffset());
+    }
+
+    @Test
+    void anOutageReleasesNoShareRecord() throws Exception {
+        // More than the limit has room for, so that the rest is deferred.
+        String[] values = new String[100];
+        Arrays.fill(values, "outage");
+
+        ShareFetchResponse.PartitionData failed = shareFetch(ORDERS, batch(0, values), acquired(0, 99, 1));
+        shareFetch(ORDERS, Records.EMPTY);
+
+        assertEquals(List.of(), failed.acquiredRecords());
+        assertEquals(List.of(), released());
+    }
+
+    @Test
     void aFetchWithOnlyAFailureWaitsLikeAnEmptyOne() throws Exception {
         fetched = fetchResponse(ORDERS, batch(0, "bug"));
         long start = System.nanoTime();
@@ -405,17 +534,30 @@ class RecordFilterTest {
         assertEquals(List.of(acquired(4, 4, 2)), third.acquiredRecords());
     }
 
-    private static FilterConnection connect(Filter... filters) {
-        return FilterChain.of(filters).connect(InetSocketAddress.createUnresolved("client", 1));
+    private FilterConnection connect(Filter... filters) {
+        chain = FilterChain.of(filters);
+        return reconnect();
+    }
+
+    private FilterConnection reconnect() {
+        return chain.connect(InetSocketAddress.createUnresolved("client", 1));
     }
 
     private Response send(int apiKey, int version, Object body) throws Exception {
         ByteBuffer[] frame = new Frames(REGISTRY).gatherRequest(new RequestHeader(apiKey, version, 1, "billing"), body);
-        return connection
+        Response response = connection
                 .handle(copy(frame), this::broker)
                 .response()
                 .toCompletableFuture()
                 .get(60, TimeUnit.SECONDS);
+        if (response.isDisconnect() && body instanceof ProduceRequest produce && produce.acks() != 0) {
+            // As a producer does when the connection still expects the retry of an earlier request.
+            disconnects++;
+            assertTrue(disconnects < 10);
+            connection = reconnect();
+            return send(apiKey, version, body);
+        }
+        return response;
     }
 
     private CompletionStage<Response> broker(Request request) {

@@ -1,0 +1,271 @@
+package dev.wirecord.net;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.FetchRequest;
+import dev.wirecord.kafka.FetchRequestBuilder;
+import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
+import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
+import dev.wirecord.kafka.FetchResponse;
+import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterContext;
+import dev.wirecord.net.filter.Next;
+import dev.wirecord.net.filter.RecordMapper;
+import dev.wirecord.net.filter.Request;
+import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.rule.RequestContext;
+import dev.wirecord.record.Record;
+import dev.wirecord.record.RecordBatch;
+import dev.wirecord.record.Records;
+import dev.wirecord.support.Seeds;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Injects timeouts, failures and limits into a gateway, and checks that what was acknowledged is stored once and in order, and
+ * is read. The seed decides the faults; their timing is the machine's.
+ */
+@Tag("slow")
+class DeliveryTest {
+
+    private static final int PARTITIONS = 3;
+    private static final int RECORDS = 90;
+
+    /** Room for one batch of the producers, but not for a whole request. */
+    private static final int LIMIT = 12_000;
+
+    private static final String PADDING = " ".repeat(2000);
+
+    private static final RecordMapper SEAL =
+            (topic, record, context) -> record.withValue(UTF_8.encode("#" + text(record)));
+
+    @Test
+    void whatIsAcknowledgedIsStoredOnceAndInOrderAndIsRead() throws Exception {
+        Map<String, Workloads.Scenario> seeds = new LinkedHashMap<>();
+        IntStream.range(0, Seeds.count(6)).forEach(seed -> seeds.put("seed " + seed, () -> deliver(seed)));
+        Workloads.runAll(seeds);
+    }
+
+    private static void deliver(int seed) throws Exception {
+        Faults faults = new Faults(seed);
+        try (MockBroker kafka = Workloads.mock()
+                .config("group.share.min.record.lock.duration.ms", "1000")
+                .config("group.share.record.lock.duration.ms", "2000")
+                .config("group.share.delivery.count.limit", "10")
+                .filter(faults)
+                .filter(Filter.records(topic -> true, SEAL, faults::unseal).withMaxUncompressedBytes(LIMIT))
+                .filter(faults::failLookup)
+                .filterTimeout(Duration.ofSeconds(2))
+                .start()) {
+            kafka.topic("orders").create(PARTITIONS);
+            try (var workers = Workloads.shareConsumer(kafka)) {
+                workers.subscribe(List.of("orders"));
+                Polls shared = new Polls(() -> workers.poll(Workloads.POLL));
+                // A share group starts at the end.
+                shared.until(() -> kafka.exchanges().of(ShareFetchRequest.class).size() > 2);
+
+                List<String> acknowledged = produce(kafka, faults);
+
+                assertEquals(
+                        acknowledged.stream().map("#"::concat).toList(),
+                        byPartition(kafka.topic("orders").records().stream().map(MockRecord::value)));
+                faults.startOutage();
+                shared.until(() -> Set.copyOf(shared.values).size() == RECORDS);
+                assertEquals(Set.copyOf(acknowledged), Set.copyOf(byPartition(shared.values.stream())));
+                faults.startOutage();
+                assertEquals(acknowledged, byPartition(consume(kafka).stream()));
+                assertEquals(acknowledged, byPartition(readByRecords(kafka).stream()));
+            }
+        }
+    }
+
+    /** Uses several producers, because a broker accepts any sequence number only from one that it does not know. */
+    private static List<String> produce(MockBroker kafka, Faults faults) throws Exception {
+        List<String> values = new ArrayList<>();
+        for (int round = 0; round < 3; round++) {
+            faults.failNextProduce();
+            // A batch has two records, so several requests are in flight.
+            try (var producer = Workloads.producer(kafka, Map.of("batch.size", 5000, "linger.ms", 50))) {
+                List<Future<RecordMetadata>> results = new ArrayList<>();
+                for (int i = 0; i < RECORDS / 3; i++) {
+                    int partition = i % PARTITIONS;
+                    values.add(partition + "-" + (100 + values.size()));
+                    String value = values.get(values.size() - 1) + PADDING;
+                    results.add(producer.send(new ProducerRecord<>("orders", partition, null, value)));
+                }
+                for (Future<RecordMetadata> result : results) {
+                    result.get(90, TimeUnit.SECONDS);
+                }
+            }
+        }
+        return byPartition(values.stream());
+    }
+
+    /** Groups values by their partition, and keeps their order within it. */
+    private static List<String> byPartition(Stream<String> values) {
+        return values.map(String::strip)
+                .sorted(Comparator.comparing(value -> value.substring(0, value.indexOf('-'))))
+                .toList();
+    }
+
+    private static List<String> consume(MockBroker kafka) throws Exception {
+        try (var consumer = Workloads.consumer(kafka, "classic")) {
+            consumer.assign(IntStream.range(0, PARTITIONS)
+                    .mapToObj(partition -> new TopicPartition("orders", partition))
+                    .toList());
+            // Its group id is that of the share group, which has no committed offsets.
+            consumer.seekToBeginning(List.of());
+            Polls polls = new Polls(() -> consumer.poll(Workloads.POLL));
+            polls.until(() -> polls.values.size() >= RECORDS);
+            return polls.values;
+        }
+    }
+
+    /** Reads as kafkajs does, which advances by the records that it gets, past an aborted transaction above the fetch size. */
+    private static List<String> readByRecords(MockBroker kafka) throws Exception {
+        try (var producer = Workloads.producer(kafka, Map.of("transactional.id", "job", "batch.size", 5000))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int i = 0; i < 20; i++) {
+                var unused = producer.send(new ProducerRecord<>("orders", 0, null, "aborted" + PADDING));
+            }
+            producer.flush();
+            producer.abortTransaction();
+        }
+        List<String> values = new ArrayList<>();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            int index = partition;
+            int end = RECORDS / PARTITIONS + (partition == 0 ? 21 : 0);
+            AtomicLong position = new AtomicLong();
+            Await.until("offset " + end, () -> {
+                for (RecordBatch batch : fetch(kafka, index, position.get())) {
+                    for (Record record : batch) {
+                        if (record.offset() >= position.get() && !batch.isControl() && record.value() != null) {
+                            values.add(text(record));
+                        }
+                        position.accumulateAndGet(record.offset() + 1, Math::max);
+                    }
+                }
+                return position.get() == end;
+            });
+        }
+        return values;
+    }
+
+    private static Records fetch(MockBroker kafka, int partition, long offset) throws IOException {
+        FetchRequest request = new FetchRequestBuilder()
+                .isolationLevel((byte) 1)
+                .topics(List.of(new FetchRequest_FetchTopicBuilder()
+                        .topic("orders")
+                        .partitions(List.of(new FetchRequest_FetchPartitionBuilder()
+                                .partition(partition)
+                                .fetchOffset(offset)
+                                .partitionMaxBytes(2 * LIMIT)
+                                .build()))
+                        .build()))
+                .build();
+        try (RawClient client = new RawClient(kafka.address())) {
+            FetchResponse response = client.add(11, request).send().read(11, FetchResponse.class);
+            return Objects.requireNonNullElse(
+                    response.responses().get(0).partitions().get(0).records(), Records.EMPTY);
+        }
+    }
+
+    private static String text(Record record) {
+        return UTF_8.decode(requireNonNull(record.value())).toString();
+    }
+
+    /** Fails some Produce requests, topic lookups and mapper calls. */
+    private static final class Faults implements Filter {
+
+        private enum Fault {
+            TIMEOUT,
+            TIMEOUT_AFTER_FORWARDING,
+            REJECTION,
+            LOOKUP,
+            DISCONNECT
+        }
+
+        private final Random random;
+        private final AtomicBoolean failsLookup = new AtomicBoolean();
+        private final AtomicBoolean failsNextProduce = new AtomicBoolean();
+        private final AtomicInteger randomFaults = new AtomicInteger(3);
+        private volatile long outageEnd = System.nanoTime();
+
+        Faults(int seed) {
+            // The first values of neighboring seeds are alike.
+            random = new Random(seed * 0x9e3779b97f4a7c15L);
+        }
+
+        void failNextProduce() {
+            failsNextProduce.set(true);
+        }
+
+        /** Lasts longer than ten releases would take, and shorter than ten locks. */
+        void startOutage() {
+            outageEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2500);
+        }
+
+        @Override
+        public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
+            if (request.apiKey() != ApiKeys.PRODUCE
+                    || !(failsNextProduce.getAndSet(false)
+                            || (random.nextInt(8) == 0 && randomFaults.getAndDecrement() > 0))) {
+                return next.send(request);
+            }
+            return switch (Fault.values()[random.nextInt(Fault.values().length)]) {
+                case TIMEOUT -> new CompletableFuture<>();
+                case TIMEOUT_AFTER_FORWARDING -> next.send(request).thenCompose(lost -> new CompletableFuture<>());
+                case REJECTION -> context.reject(KafkaError.NOT_ENOUGH_REPLICAS);
+                case DISCONNECT -> completedFuture(Response.disconnect());
+                case LOOKUP -> {
+                    failsLookup.set(true);
+                    yield next.send(request).whenComplete((response, error) -> failsLookup.set(false));
+                }
+            };
+        }
+
+        CompletionStage<Response> failLookup(Request request, FilterContext context, Next next) {
+            // A filter's own requests have negative correlation ids.
+            return request.correlationId() < 0 && failsLookup.getAndSet(false)
+                    ? CompletableFuture.failedFuture(new IllegalStateException("no metadata"))
+                    : next.send(request);
+        }
+
+        Record unseal(String topic, Record record, RequestContext context) throws IOException {
+            if (System.nanoTime() - outageEnd < 0) {
+                throw new IOException("the key store is down");
+            }
+            return record.withValue(UTF_8.encode(text(record).substring(1)));
+        }
+    }
+}
