@@ -19,12 +19,10 @@ final class UpstreamSession {
     /** Learns from the broker's response to a request. */
     void observe(Request request, Response response) {
         if (request.isKafkaApi(ApiKeys.SASL_AUTHENTICATE) && response.hasBody()) {
+            var body = (SaslAuthenticateResponse)
+                    response.with(request.with(Codecs.CATALOG)).body();
             // Version 0 lacks the lifetime, but its sessions expire all the same.
-            canExpire |= request.apiVersion() == 0
-                    || ((SaslAuthenticateResponse) response.with(request.with(Codecs.CATALOG))
-                                            .body())
-                                    .sessionLifetimeMs()
-                            > 0;
+            canExpire |= request.apiVersion() == 0 || body.sessionLifetimeMs() > 0;
         }
     }
 
@@ -59,9 +57,8 @@ final class UpstreamSession {
         return new FilterStep(connection, call, connection.filters().size(), true)
                 .send(request)
                 .thenAccept(response -> {
-                    if (TypedAdapter.<ApiVersionsResponse>bodyOf(request, response)
-                                    .errorCode()
-                            != 0) {
+                    ApiVersionsResponse body = TypedAdapter.bodyOf(request, response);
+                    if (body.errorCode() != 0) {
                         throw EarlyResult.disconnect();
                     }
                 });
