@@ -2,11 +2,9 @@ package org.example;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.EntityMapper;
-import dev.wirecord.kafka.IncrementalAlterConfigsRequest;
 import dev.wirecord.net.filter.*;
 import dev.wirecord.net.rule.RequestContext;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -26,7 +24,10 @@ public final class TenantFilter implements Filter {
 
     /** Returns three filters. The second resolves topic ids through the third, which hides foreign topics, so theirs are unknown. */
     public static List<Filter> of(Function<RequestContext, String> tenantOf) {
-        return List.of(Filter.allowClientApis(), Filter.authorize((type, name, context) -> KafkaError.NONE), new TenantFilter(tenantOf));
+        return List.of(
+                Filter.allowClientApis(),
+                Filter.authorize((type, name, context) -> KafkaError.NONE),
+                new TenantFilter(tenantOf));
     }
 
     /** Returns the tenant of a client whose certificate has the subject {@code CN=tenant}. */

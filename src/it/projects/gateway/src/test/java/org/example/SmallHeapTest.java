@@ -135,7 +135,9 @@ class SmallHeapTest {
                     repeat(() -> pipelineFetches(0)),
                     repeat(() -> pipelineFetches(2)),
                     repeat(() -> produceToTheMaskedTopic(aboveTheLimit, Set.of(Errors.MESSAGE_TOO_LARGE))),
-                    repeat(() -> produceToTheMaskedTopic(belowTheLimit, Set.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.MESSAGE_TOO_LARGE))));
+                    repeat(() -> produceToTheMaskedTopic(
+                            belowTheLimit,
+                            Set.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.MESSAGE_TOO_LARGE))));
 
             boolean isLast = false;
             for (int i = 0; !isLast; i++) {
@@ -210,9 +212,7 @@ class SmallHeapTest {
         try (Socket socket = connect()) {
             RequestHeader header = send(socket, PRODUCE_VERSION, produce("payments", 500, batch));
 
-            assertEquals(
-                    expected,
-                    receive(socket, header).errorCounts().keySet());
+            assertEquals(expected, receive(socket, header).errorCounts().keySet());
         }
         return null;
     }
