@@ -98,6 +98,17 @@ class ProduceRetryTest {
     }
 
     @Test
+    void otherTopicsPassAndLeaveTheRetryPending() throws Exception {
+        List<Response> responses = pipeline(
+                (request, context, next) -> context.reject(KafkaError.NOT_LEADER_OR_FOLLOWER),
+                produce(2, LATER, new UUID(4, 4)),
+                produce(3, LATER, KNOWN));
+
+        assertEquals(List.of(2), forwarded);
+        assertTrue(responses.get(2).isDisconnect());
+    }
+
+    @Test
     void aFinalErrorLeavesTheConnectionOpen() throws Exception {
         List<Response> responses = pipeline(
                 (request, context, next) -> context.reject(KafkaError.POLICY_VIOLATION), produce(2, LATER, KNOWN));
