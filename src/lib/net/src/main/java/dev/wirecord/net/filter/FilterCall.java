@@ -241,6 +241,10 @@ public final class FilterCall {
             if (upstreamCalls++ == 0) {
                 spentNanos += System.nanoTime() - runningSince;
             }
+            if (!isOwn && splits.get() > 0) {
+                // With one timeout for all pieces, each retry of a large request would store the first ones again.
+                spentNanos = 0;
+            }
         }
         CompletionStage<Response> result = FilterStep.attempt(() -> upstream.send(outgoing))
                 .whenComplete((received, error) -> {

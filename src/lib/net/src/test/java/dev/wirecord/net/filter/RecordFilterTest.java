@@ -302,6 +302,18 @@ class RecordFilterTest {
     }
 
     @Test
+    void eachPieceHasTheWholeTimeout() throws Exception {
+        Records fits = batch("lz4", 0, "x".repeat(LIMIT * 3 / 5));
+        ByteBuffer frame = copy(new Frames(REGISTRY)
+                .gatherRequest(new RequestHeader(0, 12, 1, "billing"), request(-1, topic(ORDERS, fits, fits))));
+        long timeoutNanos = 3_600_000_000_000L;
+
+        FilterCall call = connection.handle(frame, piece -> new CompletableFuture<>());
+
+        assertEquals(timeoutNanos, call.expire(timeoutNanos), "the time left after the first piece");
+    }
+
+    @Test
     void allPiecesOfARequestHaveALimitToo() throws Exception {
         Records[] batches = new Records[7000];
         Arrays.fill(batches, batch("zstd", 0, "x".repeat(LIMIT * 9 / 10)));
