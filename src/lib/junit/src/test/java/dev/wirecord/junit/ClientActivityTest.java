@@ -6,10 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.internal.probe.MockObserver;
 import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.ObservedGroup;
+import dev.wirecord.net.internal.probe.TopicPartition;
 import dev.wirecord.net.rule.Rules;
+import dev.wirecord.record.Record;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +56,29 @@ class ClientActivityTest {
         public List<Integer> inSyncFollowers(String topic, int partition) {
             return List.of();
         }
+
+        @Override
+        public Map<TopicPartition, Long> endOffsets() {
+            return Map.of();
+        }
+
+        @Override
+        public List<Record> committedRecords(TopicPartition partition, long offset) {
+            return List.of();
+        }
+
+        @Override
+        public Set<Object> waitingFetches() {
+            return Set.of();
+        }
+
+        @Override
+        public List<ObservedGroup> groups() {
+            return List.of();
+        }
+
+        @Override
+        public void commitIfAbsent(String groupId, TopicPartition partition, long offset) {}
     }
 
     @Test

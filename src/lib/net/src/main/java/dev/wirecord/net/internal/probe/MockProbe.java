@@ -1,8 +1,11 @@
 package dev.wirecord.net.internal.probe;
 
 import dev.wirecord.net.rule.Rules;
+import dev.wirecord.record.Record;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Access to a running mock beyond its public API. No method sends a request or calls the observer. Thread-safe. */
@@ -32,4 +35,19 @@ public interface MockProbe {
 
     /** Returns the in-sync followers of a partition; empty if it does not exist. */
     List<Integer> inSyncFollowers(String topic, int partition);
+
+    /** Returns the log end offsets of all partitions. */
+    Map<TopicPartition, Long> endOffsets();
+
+    /** Returns the records of a partition from an offset on, as a read_committed consumer sees them. */
+    List<Record> committedRecords(TopicPartition partition, long offset);
+
+    /** Returns an opaque token for each Fetch request that is waiting for records. */
+    Set<Object> waitingFetches();
+
+    /** Returns all groups. */
+    List<ObservedGroup> groups();
+
+    /** Commits an offset for a group, unless it has one for the partition. */
+    void commitIfAbsent(String groupId, TopicPartition partition, long offset);
 }

@@ -200,6 +200,11 @@ public final class Partition {
         watchers.add(watcher);
     }
 
+    /** Returns the current watchers, one for each fetch that waits for the partition. */
+    public Set<Runnable> watchers() {
+        return Set.copyOf(watchers);
+    }
+
     /** Removes a watcher. */
     public void unwatch(Runnable watcher) {
         watchers.remove(watcher);

@@ -9,9 +9,11 @@ import dev.wirecord.net.mock.OffsetTransactions;
 import dev.wirecord.net.mock.config.Configured;
 import dev.wirecord.net.mock.config.StaticConfig;
 import dev.wirecord.net.mock.group.AssignedMember;
+import dev.wirecord.net.mock.group.CommittedOffset;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.Groups;
+import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.ClassicSettings;
 import dev.wirecord.net.mock.group.consumer.ConsumerGroup;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Coordinates the groups of all protocols, and stores their offsets. */
 public final class GroupCoordinator implements ApiHandler {
@@ -91,6 +94,26 @@ public final class GroupCoordinator implements ApiHandler {
                         group.state(),
                         group.assignments(),
                         groups.offsets(groupId).all()));
+    }
+
+    /** Returns the type of each group, by group id. */
+    public Map<String, String> types() {
+        return groups.all().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, group -> group.getValue().type()));
+    }
+
+    /** Returns the assignor of a stable classic group, such as "range"; empty for other groups. */
+    public String assignor(String groupId) {
+        return groups.find(groupId).orElse(null) instanceof ClassicGroup classic ? classic.protocol() : "";
+    }
+
+    /** Commits an offset for a group, unless it has one for the partition. */
+    public void commitIfAbsent(String groupId, String topic, int partition, long offset) {
+        TopicPartition key = new TopicPartition(topic, partition);
+        if (groups.offsets(groupId).find(key).isEmpty()) {
+            groups.offsets(groupId).commit(key, new CommittedOffset(offset, -1, ""));
+        }
     }
 
     /** Returns a share group's delivered records of a topic, by partition; empty if the group does not exist. */
