@@ -1,11 +1,11 @@
 package dev.wirecord.junit;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,18 +19,44 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     private static final int MAX_WAIT_MINUTES = 10;
 
     private final String name;
-    private final FaultSweep sweep;
+    private final Supplier<Identities> identities;
     private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
     private volatile @Nullable RequestRecorder recorder;
     private volatile Baseline baseline = Baseline.UNKNOWN;
+    private volatile Identities foundIdentities = Identities.NONE;
+    private volatile Expectations.Progress atVerify = Expectations.Progress.NONE;
     private volatile Plan plan = Plan.EMPTY;
     private volatile boolean isSelected;
     private volatile boolean isSkipped;
+    private volatile boolean hasFailed;
 
-    CleanRun(String name, FaultSweep sweep) {
-        super(Duration.ofMillis(sweep.quietMillis()), Baseline.UNKNOWN);
+    /**
+     * Creates a run.
+     *
+     * @param identities those that the run before this one has found
+     */
+    CleanRun(String name, FaultSweep sweep, Supplier<Identities> identities) {
+        super(sweep);
         this.name = name;
-        this.sweep = sweep;
+        this.identities = identities;
+    }
+
+    @Override
+    Baseline known() {
+        return Baseline.UNKNOWN.with(Expectations.of(identities.get()));
+    }
+
+    /** Returns the clients and topics of this run, once it has passed. */
+    Identities foundIdentities() {
+        return foundIdentities;
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Returns whether JUnit has scheduled this run, which it does not when only other invocations are rerun. */
@@ -74,6 +100,7 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
         RequestRecorder started = new RequestRecorder(swept.probe(), swept.isShared());
         recorder = started;
         swept.recordWith(started);
+        swept.strict().ifPresent(checks -> swept.atFirstVerify(() -> atVerify = checks.measureProgress()));
     }
 
     @Override
@@ -92,8 +119,27 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isEmpty()) {
-            mock().ifPresent(swept -> baseline = swept.activity().awaitBaseline());
+            mock().ifPresent(this::measure);
         }
+    }
+
+    private void measure(SweptMock swept) {
+        Baseline measured = swept.activity().awaitBaseline();
+        baseline = swept.strict()
+                .map(checks -> measured.with(expectations(checks, measured.becomesQuiet())))
+                .orElse(measured);
+        swept.strict().ifPresent(checks -> foundIdentities = checks.identities());
+    }
+
+    private Expectations expectations(StrictChecks checks, boolean isQuiet) {
+        // The offsets and records of clients that never pause depend on timing.
+        return isQuiet
+                ? new Expectations(
+                        identities.get(),
+                        atVerify,
+                        checks.measureProgress(),
+                        checks.duplicates().uniqueTopics())
+                : Expectations.of(identities.get());
     }
 
     @Override
@@ -129,6 +175,7 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
 
     @Override
     public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+        hasFailed = true;
         passed.complete(false);
     }
 

@@ -3,20 +3,18 @@ package dev.wirecord.junit;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.EndTxnRequest;
 import dev.wirecord.kafka.FetchRequest;
-import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.OffsetCommitRequest;
 import dev.wirecord.kafka.ShareAcknowledgeRequest;
-import dev.wirecord.kafka.ShareFetchResponse;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.ObservedResponse;
-import dev.wirecord.record.RecordBatch;
-import dev.wirecord.record.Records;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +29,6 @@ final class ClientActivity {
 
     /** Bounds a wait for clients that never stop working. */
     private static final int MAX_QUIET_PERIODS = 10;
-
-    private static final long POLL_MILLIS = 10;
 
     /** The requests with which a consumer finishes the records that it has received. */
     private static final Set<Class<?>> COMMITS =
@@ -66,7 +62,7 @@ final class ClientActivity {
 
     /** Notes a request, and returns the listener for its response. */
     Consumer<ObservedResponse> onRequest(Object request, String clientId) {
-        List<?> partitions = TopicPartition.in(request, probe);
+        List<?> partitions = Partitions.in(request, probe);
         List<?> targets = partitions.isEmpty() ? List.of(clientId) : partitions;
         boolean isWork = start(request);
         return response -> finish(request.getClass(), isWork, targets, response);
@@ -92,7 +88,10 @@ final class ClientActivity {
         if (api == faultyApi && hasFailed && isReacting) {
             awaitingRetry.addAll(targets);
         }
-        long records = response.body().map(ClientActivity::recordsIn).orElse(0L);
+        long records = response.body().stream()
+                .flatMap(body -> Delivery.in(body, probe).stream())
+                .mapToLong(Delivery::count)
+                .sum();
         delivered += records;
         boolean isCommit = COMMITS.contains(api) && !hasFailed && (isWork || isRetry);
         hasUncommittedRecords = records > 0 || (hasUncommittedRecords && !isCommit);
@@ -102,31 +101,6 @@ final class ClientActivity {
         if (isWork || hasFailed || isRetry || records > 0) {
             lastNanos = System.nanoTime();
         }
-    }
-
-    private static long recordsIn(Object response) {
-        if (response instanceof FetchResponse fetch) {
-            return fetch.responses().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .mapToLong(partition -> count(partition.records()))
-                    .sum();
-        }
-        if (response instanceof ShareFetchResponse fetch) {
-            return fetch.responses().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .flatMap(partition -> partition.acquiredRecords().stream())
-                    .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
-                    .sum();
-        }
-        return 0;
-    }
-
-    private static long count(@Nullable Records records) {
-        long count = 0;
-        for (RecordBatch batch : records == null ? Records.EMPTY : records) {
-            count += batch.recordCount();
-        }
-        return count;
     }
 
     /** Notes that the fault hits a request of a type. An outage does so repeatedly. */
@@ -146,7 +120,7 @@ final class ClientActivity {
     Baseline awaitBaseline() {
         boolean isQuiet = awaitQuiet(maxWait());
         synchronized (this) {
-            return new Baseline(isQuiet, commitsPromptly, records());
+            return new Baseline(isQuiet, commitsPromptly, records(), Expectations.NONE);
         }
     }
 
@@ -162,27 +136,21 @@ final class ClientActivity {
      */
     boolean awaitQuiet(Duration limit) {
         long start = System.nanoTime();
-        while (true) {
-            synchronized (this) {
-                long now = System.nanoTime();
-                boolean isQuiet = isQuiet(now);
-                if (isQuiet
-                        || (hasElapsed(limit, now - start)
-                                && (!isReacting || hasElapsed(maxWait(), now - firedNanos)))) {
-                    isReacting = false;
-                    awaitingRetry.clear();
-                    commitsPromptly &= !(isQuiet && hasUncommittedRecords);
-                    return isQuiet;
-                }
-            }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                // Reading the mock must work on an interrupted thread, as it does outside a sweep.
-                Thread.currentThread().interrupt();
-                return false;
-            }
+        AtomicBoolean isQuiet = new AtomicBoolean();
+        return Poller.await(() -> endsWait(limit, start, isQuiet), ChronoUnit.FOREVER.getDuration()) && isQuiet.get();
+    }
+
+    private synchronized boolean endsWait(Duration limit, long start, AtomicBoolean isQuiet) {
+        long now = System.nanoTime();
+        isQuiet.set(isQuiet(now));
+        boolean isOver = isQuiet.get()
+                || (hasElapsed(limit, now - start) && (!isReacting || hasElapsed(maxWait(), now - firedNanos)));
+        if (isOver) {
+            isReacting = false;
+            awaitingRetry.clear();
+            commitsPromptly &= !(isQuiet.get() && hasUncommittedRecords);
         }
+        return isOver;
     }
 
     private static boolean hasElapsed(Duration limit, long nanos) {

@@ -6,12 +6,18 @@ enum FaultKind {
     FATAL_ERROR("fatal error"),
     /** The request takes effect, and the response has an error that the client does not retry. */
     FATAL_ERROR_AFTER_HANDLING("fatal error after handling"),
+    /** The leader acknowledges the records, and fails before a follower has copied them. */
+    UNREPLICATED_WRITE("leader failure after acknowledgement"),
     /** The broker handles the request, and the connection closes before the response. */
     LOST_RESPONSE("lost response"),
     /** The broker rejects this request and the following ones for a period. */
     OUTAGE("outage"),
     /** The group coordinator removes the member just before its commit. */
     FENCED_MEMBER("fenced member"),
+    /** The commit of a classic group's member arrives during a rebalance. */
+    REBALANCE_AT_COMMIT("rebalance"),
+    /** The group coordinator removes a member that has just got its first record. */
+    REBALANCE_AFTER_DELIVERY("rebalance after delivery"),
     /** The broker handles this request and the following ones for a period, and no response arrives. */
     RESPONSE_OUTAGE("outage of responses"),
     /** The partition gets another leader just before the request. */
@@ -33,6 +39,22 @@ enum FaultKind {
 
     boolean isFatal() {
         return this == FATAL_ERROR || this == FATAL_ERROR_AFTER_HANDLING;
+    }
+
+    /** Returns whether a sweep injects this kind. */
+    boolean isEnabled(FaultSweep sweep) {
+        boolean isStrictOnly =
+                this == UNREPLICATED_WRITE || this == REBALANCE_AT_COMMIT || this == REBALANCE_AFTER_DELIVERY;
+        return sweep.strict() || (!isStrictOnly && (!isFatal() || sweep.fatalErrors()));
+    }
+
+    boolean movesLeader() {
+        return this == LEADER_MOVE || this == UNREPLICATED_WRITE;
+    }
+
+    /** Returns whether the fault exists to cause a redelivery. */
+    boolean redelivers() {
+        return this == FENCED_MEMBER || this == REBALANCE_AFTER_DELIVERY;
     }
 
     boolean isErrorAfterHandling() {

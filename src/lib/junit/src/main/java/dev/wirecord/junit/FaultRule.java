@@ -1,15 +1,19 @@
 package dev.wirecord.junit;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.net.rule.Rule;
 import dev.wirecord.net.rule.Rules;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Injects a fault into a mock as a rule, and prints that rule as Java source. Thread-safe. */
-final class FaultRule {
+final class FaultRule implements Injection {
+
+    private static final String NEXT = "\n        .";
 
     private final Fault fault;
     private final Duration outage;
@@ -17,19 +21,36 @@ final class FaultRule {
     /** The action as source; null until the fault fires. */
     private volatile @Nullable String firedAction;
 
+    private volatile boolean hasHitOtherTopic;
+    private volatile boolean isShared;
+
+    /** The requests of the test's own clients before the fault, which the printed rule counts and the installed one does not. */
+    private final AtomicInteger skipped = new AtomicInteger();
+
+    private final AtomicInteger counted = new AtomicInteger();
+
     FaultRule(Fault fault, Duration outage) {
         this.fault = fault;
         this.outage = outage;
     }
 
-    boolean hasFired() {
+    @Override
+    public boolean hasFired() {
         return firedAction != null;
     }
 
-    void install(SweptMock mock) {
+    @Override
+    public boolean hasHitOtherTopic() {
+        return hasHitOtherTopic;
+    }
+
+    @Override
+    public void install(SweptMock mock) {
+        isShared = mock.isShared();
         Rules faults = mock.probe().faults();
-        Rule<?, ?> rule = faults.on(fault.selector().type(), Object.class)
+        Rule<?, Object> rule = faults.on(fault.selector().type(), Object.class)
                 .where(fault.selector()::matches)
+                .whereWithContext((request, context) -> count(mock.isTestClient(context.clientId())))
                 .onCall(fault.call());
         if (fault.kind().isOutage()) {
             rule.during(outage);
@@ -37,17 +58,30 @@ final class FaultRule {
         // Clients of a shared mock are running, and must not get between the two actions of the rule.
         synchronized (faults) {
             switch (fault.kind()) {
-                case LEADER_MOVE -> rule.runBefore(request -> moveLeader(mock, request));
+                case LEADER_MOVE -> rule.runBefore(request -> moveLeader(mock, request, ""));
+                case UNREPLICATED_WRITE ->
+                    rule.runBefore(request -> moveLeader(mock, request, NEXT + "fail(KafkaError.NONE)"))
+                            .answer(request -> UnreplicatedWrite.acknowledge((ProduceRequest) request, mock.probe()));
                 case FENCED_MEMBER -> rule.runBefore(request -> fence(mock, request));
                 default -> {
                     String action = addFailure(rule);
-                    rule.runBefore(request -> fire(mock, action));
+                    rule.runBefore(request -> fire(mock, request, action));
                 }
             }
         }
     }
 
-    private void fire(SweptMock mock, String action) {
+    private boolean count(boolean isTestClient) {
+        if (counted.get() < fault.call()) {
+            (isTestClient ? skipped : counted).incrementAndGet();
+        }
+        return !isTestClient;
+    }
+
+    private void fire(SweptMock mock, Object request, String action) {
+        if (!hasFired()) {
+            hasHitOtherTopic = fault.isMissedBy(Partitions.in(request, mock.probe()), mock.kafka());
+        }
         firedAction = action;
         mock.activity().onFault(fault.selector().type());
     }
@@ -68,15 +102,16 @@ final class FaultRule {
         return "fail(KafkaError." + error.get().name() + ")";
     }
 
-    private void moveLeader(SweptMock mock, Object request) {
+    private void moveLeader(SweptMock mock, Object request, String nextAction) {
         LeaderMove.of(request, mock.probe()).ifPresent(move -> {
             try {
                 mock.kafka().topic(move.topic()).moveLeader(move.partition(), move.leader());
                 // Topic names have no characters that need escaping.
                 fire(
                         mock,
+                        request,
                         "runBefore(request -> kafka.topic(\"" + move.topic() + "\").moveLeader(" + move.partition()
-                                + ", " + move.leader() + "))");
+                                + ", " + move.leader() + "))" + nextAction);
             } catch (IllegalArgumentException ignored) {
                 // The topic was deleted or reassigned meanwhile, so the fault does not fire.
             }
@@ -87,19 +122,21 @@ final class FaultRule {
         GroupMember.of(request).ifPresent(member -> {
             try {
                 mock.kafka().group(member.groupId()).expel(member.memberId());
-                fire(mock, "runBefore(request -> kafka.group(request.groupId()).expel(request.memberId()))");
+                fire(mock, request, "runBefore(request -> kafka.group(request.groupId()).expel(request.memberId()))");
             } catch (IllegalArgumentException ignored) {
                 // The member has already left the group, so the fault does not fire.
             }
         });
     }
 
-    /** Returns the statement that injects the fault into a mock named {@code kafka}, once the fault has fired. */
-    String source() {
-        String next = "\n        .";
-        return fault.selector().source()
-                + next + "onCall(" + fault.call() + ")"
-                + (fault.kind().isOutage() ? next + "during(Duration.ofMillis(" + outage.toMillis() + "))" : "")
-                + next + firedAction + ";";
+    @Override
+    public String reproduction() {
+        String when =
+                isShared ? "at the start of the test, once the application has warmed up" : "before any client starts";
+        return "To reproduce, add this rule " + when + ":\n"
+                + fault.selector().source()
+                + NEXT + "onCall(" + (fault.call() + skipped.get()) + ")"
+                + (fault.kind().isOutage() ? NEXT + "during(Duration.ofMillis(" + outage.toMillis() + "))" : "")
+                + NEXT + firedAction + ";";
     }
 }

@@ -8,20 +8,23 @@ import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
-/** An invocation with one fault. It adds the rule to failures, and is aborted if the fault did not fire. */
+/** An invocation with one fault. It adds the reproduction to failures, and is aborted if the fault did not fire. */
 final class FaultRun extends SweepRun
         implements AfterTestExecutionCallback, TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
 
     private final Fault fault;
-    private final FaultRule rule;
+    private final Injection injection;
     private final Baseline baseline;
     private final Summary summary;
     private volatile boolean hasReportedError;
+    private volatile boolean isLate;
 
     FaultRun(Fault fault, FaultSweep sweep, Baseline baseline, Summary summary) {
-        super(Duration.ofMillis(sweep.quietMillis()), baseline);
+        super(sweep);
         this.fault = fault;
-        this.rule = new FaultRule(fault, Duration.ofMillis(sweep.outageMillis()));
+        this.injection = fault.kind() == FaultKind.REBALANCE_AFTER_DELIVERY
+                ? new DeliveryRebalance(fault)
+                : new FaultRule(fault, Duration.ofMillis(sweep.outageMillis()));
         this.baseline = baseline;
         this.summary = summary;
     }
@@ -32,34 +35,75 @@ final class FaultRun extends SweepRun
     }
 
     @Override
-    void onAttach(SweptMock swept) {
-        rule.install(swept);
+    Baseline known() {
+        return baseline;
     }
 
-    /**
-     * Warns about records that the test's assertions cannot have seen. They do not fail the run, because correct applications
-     * also get redeliveries and write periodic records.
-     */
+    @Override
+    void onAttach(SweptMock swept) {
+        injection.install(swept);
+        swept.atFirstVerify(() -> requireProgress(swept, baseline.expectations().atVerify()));
+    }
+
+    private void requireProgress(SweptMock swept, Expectations.Progress progress) {
+        // An application may stop without a commit when a send fails for good.
+        if (injection.hasFired() && !fault.kind().isFatal()) {
+            swept.strict().ifPresent(checks -> checks.requireProgress(progress));
+        }
+    }
+
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        if (mock().isEmpty()
-                || !baseline.becomesQuiet()
-                || context.getExecutionException().isPresent()) {
+        if (mock().isEmpty() || context.getExecutionException().isPresent()) {
             return;
         }
-        ClientActivity activity = mock().orElseThrow().activity();
+        SweptMock swept = mock().orElseThrow();
+        swept.strict().ifPresent(checks -> checks.duplicates().onTestEnd());
+        isLate = !injection.hasFired()
+                || (fault.kind().redelivers()
+                        && swept.strict()
+                                .filter(checks -> !checks.consumption().hasRedelivery())
+                                .isPresent());
+        if (!baseline.becomesQuiet()) {
+            return;
+        }
+        ClientActivity activity = swept.activity();
         long seen = activity.records();
         activity.awaitQuiet(activity.maxWait());
-        if (rule.hasFired() && !hasReportedError && activity.records() > Math.max(seen, baseline.records())) {
+        if (!injection.hasFired() || hasReportedError) {
+            return;
+        }
+        // Not a failure, because correct applications also get redeliveries and write periodic records.
+        if (activity.records() > Math.max(seen, baseline.records())) {
             summary.addLateRecords(fault);
         }
+        swept.strict().ifPresent(checks -> check(swept, checks));
+    }
+
+    private void check(SweptMock swept, StrictChecks checks) {
+        try {
+            requireProgress(swept, baseline.expectations().atEnd());
+        } catch (AssertionError e) {
+            throw new AssertionError(explain(e), e);
+        }
+        DuplicateCheck.Result duplicates = checks.duplicates()
+                .check(baseline.expectations().uniqueTopics(), fault.kind() == FaultKind.FATAL_ERROR_AFTER_HANDLING);
+        summary.addDuplicates(fault, duplicates, injection.reproduction());
+        isLate |= !duplicates.seen().containsAll(duplicates.missed().keySet());
     }
 
     @Override
     void onEnd(ExtensionContext context) {
-        if (!rule.hasFired() && context.getExecutionException().isEmpty()) {
+        if (context.getExecutionException().isPresent()) {
+            return;
+        }
+        if (!injection.hasFired()) {
             throw new TestAbortedException("The fault never fired: " + fault.name()
                     + ". This run sent other requests than the clean run, or the test's own rule responded first");
+        }
+        if (isLate && !hasReportedError && sweep.strict()) {
+            throw new TestAbortedException("The fault took effect only after the assertions: " + fault.name()
+                    + ". Call kafka.verify() before them to wait for the clients");
         }
     }
 
@@ -84,16 +128,23 @@ final class FaultRun extends SweepRun
         if (failure instanceof TestAbortedException) {
             throw failure;
         }
-        if (!rule.hasFired()) {
+        if (!injection.hasFired()) {
             throw new AssertionError(
                     "Failed before the fault fired (" + fault.name() + "), so the test is flaky or depends on an"
                             + " earlier run: " + failure,
                     failure);
         }
-        if (!FatalErrors.isReportedBy(failure, fault)) {
+        if (!FatalErrors.isReportedBy(failure, fault) && !hasStoppedStreams()) {
             throw new AssertionError(explain(failure), failure);
         }
         hasReportedError = true;
+    }
+
+    private boolean hasStoppedStreams() {
+        return fault.kind().isFatal()
+                && mock().flatMap(SweptMock::strict)
+                        .filter(StrictChecks::hasStreamsStopped)
+                        .isPresent();
     }
 
     private String explain(Throwable failure) {
@@ -106,24 +157,28 @@ final class FaultRun extends SweepRun
             text.append("The sweep made the test wait for the clients. Outside a sweep, wait for their last effect,")
                     .append(" as with awaitCommitted.\n");
         }
-        String when = mock().filter(SweptMock::isShared).isPresent()
-                ? "at the start of the test, once the application has warmed up"
-                : "before any client starts";
-        return text + "To reproduce, add this rule " + when + ":\n" + rule.source();
+        return text + injection.reproduction();
     }
 
     @Override
     public void testSuccessful(ExtensionContext context) {
-        summary.add(fault, hasReportedError ? Summary.Result.REPORTED_ERROR : Summary.Result.PASSED, true);
+        report(hasReportedError ? Summary.Result.REPORTED_ERROR : isLate ? Summary.Result.LATE : Summary.Result.PASSED);
     }
 
     @Override
     public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-        summary.add(fault, Summary.Result.FAILED, rule.hasFired());
+        report(Summary.Result.FAILED);
     }
 
     @Override
     public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
-        summary.add(fault, rule.hasFired() ? Summary.Result.ABORTED : Summary.Result.NEVER_FIRED, rule.hasFired());
+        report(
+                !injection.hasFired()
+                        ? Summary.Result.NEVER_FIRED
+                        : isLate ? Summary.Result.LATE : Summary.Result.ABORTED);
+    }
+
+    private void report(Summary.Result result) {
+        summary.add(fault, result, injection.hasFired(), injection.hasHitOtherTopic());
     }
 }

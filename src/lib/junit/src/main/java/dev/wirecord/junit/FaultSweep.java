@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * which is {@linkplain MockBroker#clear cleared} after each run.
  *
  * <pre>
- * &#64;FaultSweep(fatalErrors = true)
+ * &#64;FaultSweep(strict = true)
  * void storesEachOrderOnce(MockBroker kafka) {
  *     new OrderService(kafka.address()).place("17");
  *     assertEquals(1, kafka.topic("orders").records().size());
@@ -46,7 +46,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @SuppressWarnings("exports") // only JUnit needs access to FaultSweepExtension
 public @interface FaultSweep {
 
-    /** Returns the maximum number of runs with a fault. Every pair of API and fault kind gets one before any gets another. */
+    /**
+     * Returns whether the sweep uses every fault and check, including those of later releases, which can fail a test that passes
+     * today. It implies {@link #fatalErrors}, adds rebalances and the loss of an {@code acks=1} record, and fails if a group stalls
+     * or the assertions cannot have seen a duplicate write. Clients with which the test only feeds or observes the application get
+     * no faults.
+     */
+    boolean strict() default false;
+
+    /** Returns the maximum number of runs with a fault. Every pair of API and fault kind gets one for each topic before any gets another. */
     int maxRuns() default 50;
 
     /**

@@ -29,8 +29,10 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
         requirePositive("outageMillis", sweep.outageMillis());
         requirePositive("quietMillis", sweep.quietMillis());
         // A cold JVM is slow, and an application that has just started sends requests that it never sends again.
-        CleanRun warmUp = new CleanRun("warm-up run", sweep);
-        CleanRun clean = new CleanRun("clean run", sweep);
+        CleanRun warmUp = new CleanRun("warm-up run", sweep, () -> Identities.NONE);
+        CleanRun clean = new CleanRun("clean run", sweep, warmUp::foundIdentities);
+        context.getStore(ExtensionContext.Namespace.create(Unswept.class))
+                .put(Unswept.class, new Unswept(List.of(warmUp, clean)));
         // Lazy, because each step depends on the result of the one before it.
         return Stream.<Supplier<Stream<TestTemplateInvocationContext>>>of(
                         () -> Stream.of(warmUp),
@@ -65,11 +67,30 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
         Summary summary = new Summary(
                 context.getRequiredTestClass().getSimpleName() + "."
                         + context.getRequiredTestMethod().getName(),
+                sweep,
                 plan);
         context.getStore(ExtensionContext.Namespace.create(Summary.class)).put(Summary.class, summary);
         return Stream.concat(
                 plan.faults().stream().map(fault -> new FaultRun(fault, sweep, plan.baseline(), summary)),
                 plan.leftOut() == 0 ? Stream.empty() : Stream.of(new LeftOut(plan)));
+    }
+
+    /**
+     * Fails the whole sweep if a run without a fault has failed. Surefire's {@code rerunFailingTestsCount} would otherwise repeat
+     * only that invocation, and the build would pass without any fault.
+     */
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
+    private record Unswept(List<CleanRun> runs) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+
+        @Override
+        public void close() {
+            for (CleanRun run : runs) {
+                if (run.hasFailed()) {
+                    throw new AssertionError("No fault was injected, because the " + run.name()
+                            + " failed. A retry of that run alone would test nothing");
+                }
+            }
+        }
     }
 
     /** A skipped invocation, so that IDEs and test reports show that the sweep is incomplete. */

@@ -6,13 +6,17 @@ import static dev.wirecord.conversation.KafkaError.NOT_COORDINATOR;
 import static dev.wirecord.conversation.KafkaError.NOT_ENOUGH_REPLICAS;
 import static dev.wirecord.conversation.KafkaError.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
 import static dev.wirecord.conversation.KafkaError.NOT_LEADER_OR_FOLLOWER;
+import static dev.wirecord.conversation.KafkaError.REBALANCE_IN_PROGRESS;
 import static dev.wirecord.junit.FaultKind.ERROR;
 import static dev.wirecord.junit.FaultKind.ERROR_AFTER_HANDLING;
 import static dev.wirecord.junit.FaultKind.FENCED_MEMBER;
 import static dev.wirecord.junit.FaultKind.LEADER_MOVE;
 import static dev.wirecord.junit.FaultKind.LOST_RESPONSE;
 import static dev.wirecord.junit.FaultKind.OUTAGE;
+import static dev.wirecord.junit.FaultKind.REBALANCE_AFTER_DELIVERY;
+import static dev.wirecord.junit.FaultKind.REBALANCE_AT_COMMIT;
 import static dev.wirecord.junit.FaultKind.RESPONSE_OUTAGE;
+import static dev.wirecord.junit.FaultKind.UNREPLICATED_WRITE;
 
 import dev.wirecord.kafka.AddOffsetsToTxnRequest;
 import dev.wirecord.kafka.AddPartitionsToTxnRequest;
@@ -59,6 +63,11 @@ final class FaultTable {
             "GetTelemetrySubscriptions",
             "PushTelemetry");
 
+    /** The first delivery of a topic to a group, by Fetch or ShareFetch. It matches no request, because responses decide it. */
+    static final Selector<FetchRequest> DELIVERY = new Selector<>(FetchRequest.class)
+            .where("first delivery", "", request -> false)
+            .with(REBALANCE_AFTER_DELIVERY);
+
     /** In order of preference when runs are capped: writes first. */
     private static final List<Selector<?>> SELECTORS = List.of(
             // The leader checks min.insync.replicas before the append and after replication, for acks=all only.
@@ -71,7 +80,7 @@ final class FaultTable {
             new Selector<>(ProduceRequest.class)
                     .where("acks=1", "request.acks() == 1", request -> request.acks() == 1)
                     .failsWith(NOT_LEADER_OR_FOLLOWER)
-                    .with(RESPONSE_OUTAGE, LEADER_MOVE)
+                    .with(RESPONSE_OUTAGE, LEADER_MOVE, UNREPLICATED_WRITE)
                     .withFatalErrors(),
             // There is no response that could be lost or carry an error.
             new Selector<>(ProduceRequest.class)
@@ -81,7 +90,9 @@ final class FaultTable {
             new Selector<>(OffsetCommitRequest.class)
                     .failsWith(COORDINATOR_LOAD_IN_PROGRESS)
                     .with(ERROR_AFTER_HANDLING, COORDINATOR_NOT_AVAILABLE)
+                    .with(REBALANCE_AT_COMMIT, REBALANCE_IN_PROGRESS)
                     .with(FENCED_MEMBER),
+            DELIVERY,
             new Selector<>(EndTxnRequest.class)
                     .failsWith(COORDINATOR_LOAD_IN_PROGRESS)
                     .with(RESPONSE_OUTAGE),

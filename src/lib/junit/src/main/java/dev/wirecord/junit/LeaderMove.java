@@ -8,7 +8,7 @@ record LeaderMove(String topic, int partition, int leader) {
 
     /** Returns the move for the first partition of a request that has an in-sync follower. */
     static Optional<LeaderMove> of(Object request, MockProbe probe) {
-        return TopicPartition.in(request, probe).stream()
+        return Partitions.in(request, probe).stream()
                 .flatMap(named -> probe.inSyncFollowers(named.topic(), named.partition()).stream()
                         .map(follower -> new LeaderMove(named.topic(), named.partition(), follower)))
                 .findFirst();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param faults those that get a run, in request order
  * @param leftOut the number of the others
  * @param reason names the others, and why they are left out
- * @param pairs the number of pairs of API and fault kind among all faults
+ * @param pairs the number of pairs of API and fault kind among all faults, counted per topic
  * @param baseline how the clients behaved in the clean run
  */
 record Plan(List<Fault> faults, int leftOut, String reason, int pairs, Baseline baseline) {
@@ -32,7 +32,7 @@ record Plan(List<Fault> faults, int leftOut, String reason, int pairs, Baseline 
     static final Plan EMPTY = new Plan(List.of(), 0, "", 0, Baseline.UNKNOWN);
 
     /**
-     * Chooses at most {@code maxRuns} faults. Every pair of API and fault kind gets a run before any gets another.
+     * Chooses at most {@code maxRuns} faults. Every pair of API and fault kind gets a run for each of its topics before any gets another.
      *
      * @param withoutReplica leader moves that the cluster cannot perform
      */
@@ -69,10 +69,19 @@ record Plan(List<Fault> faults, int leftOut, String reason, int pairs, Baseline 
     /** Groups faults by their pair, and takes from the groups in turn. */
     private static List<Fault> alternatePairs(List<Fault> faults) {
         Deque<Iterator<Fault>> groups = new ArrayDeque<>();
-        faults.stream()
+        List<Iterator<Fault>> furtherTopics = new ArrayList<>();
+        Set<String> started = new HashSet<>();
+        for (List<Fault> group : faults.stream()
                 .collect(groupingBy(Fault::pair, LinkedHashMap::new, toList()))
-                .values()
-                .forEach(group -> groups.add(spread(group).iterator()));
+                .values()) {
+            Fault first = group.get(0);
+            // Only a fatal error reaches the error handling of a topic's producer, so no other topic can stand in for
+            // it.
+            boolean isPreferred =
+                    started.add(first.apiAndKind()) || first.kind().isFatal();
+            (isPreferred ? groups : furtherTopics).add(spread(group).iterator());
+        }
+        groups.addAll(furtherTopics);
         List<Fault> result = new ArrayList<>();
         while (!groups.isEmpty()) {
             Iterator<Fault> group = groups.remove();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -21,7 +22,7 @@ final class PlanFile {
 
     private static final String SEPARATOR = "\t";
 
-    private static final int HEADER_LINES = 6;
+    private static final int HEADER_LINES = 13;
 
     private final Path file;
     private final ClassLoader loader;
@@ -45,13 +46,24 @@ final class PlanFile {
                 String.valueOf(plan.baseline().becomesQuiet()),
                 String.valueOf(plan.baseline().commitsPromptly()),
                 String.valueOf(plan.baseline().records())));
+        Expectations expected = plan.baseline().expectations();
+        Stream.of(
+                        expected.identities().testClients(),
+                        expected.identities().topics(),
+                        expected.atVerify().polled(),
+                        expected.atVerify().committed(),
+                        expected.atEnd().polled(),
+                        expected.atEnd().committed(),
+                        expected.uniqueTopics())
+                .forEach(set -> lines.add(String.join(SEPARATOR, set)));
         for (Fault fault : plan.faults()) {
             lines.add(String.join(
                     SEPARATOR,
                     fault.kind().name(),
                     fault.selector().type().getName(),
                     fault.selector().name(),
-                    String.valueOf(fault.call())));
+                    String.valueOf(fault.call()),
+                    fault.topic()));
         }
         try {
             Path temporary = Files.createTempFile(Files.createDirectories(file.getParent()), "plan", ".tmp");
@@ -70,12 +82,17 @@ final class PlanFile {
             for (String line : lines.subList(HEADER_LINES, lines.size())) {
                 String[] fields = line.split(SEPARATOR, -1);
                 Selector<?> selector = FaultTable.named(Class.forName(fields[1], false, loader), fields[2]);
-                faults.add(new Fault(FaultKind.valueOf(fields[0]), selector, Integer.parseInt(fields[3])));
+                faults.add(new Fault(FaultKind.valueOf(fields[0]), selector, Integer.parseInt(fields[3]), fields[4]));
             }
             Baseline baseline = new Baseline(
                     Boolean.parseBoolean(lines.get(3)),
                     Boolean.parseBoolean(lines.get(4)),
-                    Long.parseLong(lines.get(5)));
+                    Long.parseLong(lines.get(5)),
+                    new Expectations(
+                            new Identities(set(lines.get(6)), set(lines.get(7))),
+                            new Expectations.Progress(set(lines.get(8)), set(lines.get(9))),
+                            new Expectations.Progress(set(lines.get(10)), set(lines.get(11))),
+                            set(lines.get(12))));
             return new Plan(
                     faults, Integer.parseInt(lines.get(0)), lines.get(1), Integer.parseInt(lines.get(2)), baseline);
         } catch (IOException | ClassNotFoundException | IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -84,5 +101,9 @@ final class PlanFile {
                             + ". Run the whole test method first",
                     e);
         }
+    }
+
+    private static Set<String> set(String line) {
+        return line.isEmpty() ? Set.of() : Set.of(line.split(SEPARATOR, -1));
     }
 }

@@ -5,9 +5,12 @@ import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.ObservedResponse;
+import dev.wirecord.net.internal.probe.TopicPartition;
+import dev.wirecord.net.rule.RequestContext;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,13 @@ import java.util.function.Consumer;
 /** Collects the faults for the requests of a clean run. It sees exactly the requests that rules count. Thread-safe. */
 final class RequestRecorder {
 
-    private record Call(Selector<?> selector, int number, boolean canMoveLeader, boolean hasMember) {}
+    private record Call(
+            Selector<?> selector,
+            int number,
+            String topic,
+            boolean canMoveLeader,
+            boolean hasMember,
+            boolean canMeetRebalance) {}
 
     private record FetchedPartition(InetSocketAddress client, String topic, UUID topicId, int partition) {}
 
@@ -30,6 +39,9 @@ final class RequestRecorder {
     private final Map<String, Integer> counts = new HashMap<>();
     private final Repeats repeats = new Repeats();
     private final Map<FetchedPartition, Position> positions = new HashMap<>();
+    private final Set<List<String>> coveredTopics = new HashSet<>();
+    private final Set<GroupDelivery> deliveries = new HashSet<>();
+    private final Set<String> idleConsumers = new HashSet<>();
     private final Set<Call> calls = new LinkedHashSet<>();
 
     /**
@@ -43,9 +55,28 @@ final class RequestRecorder {
     }
 
     /** Records a request, and returns the listener for its response. */
-    Consumer<ObservedResponse> onRequest(Object request, InetSocketAddress client) {
+    Consumer<ObservedResponse> onRequest(Object request, RequestContext context) {
+        return record(request, context)
+                .andThen(response -> response.body().ifPresent(body -> addDeliveries(body, context.clientId())));
+    }
+
+    private synchronized void addDeliveries(Object response, String clientId) {
+        if (response instanceof FetchResponse) {
+            idleConsumers.add(clientId);
+        }
+        for (Delivery delivery : Delivery.in(response, probe)) {
+            idleConsumers.remove(clientId);
+            GroupDelivery.of(clientId, delivery.partition(), probe)
+                    .filter(deliveries::add)
+                    .ifPresent(first -> calls.add(
+                            new Call(FaultTable.DELIVERY, deliveries.size(), first.topic(), false, false, false)));
+        }
+    }
+
+    private Consumer<ObservedResponse> record(Object request, RequestContext context) {
+        InetSocketAddress client = context.remoteAddress();
         if (!(request instanceof FetchRequest fetch)) {
-            add(request);
+            add(request, context.clientId());
         } else if (isShared) {
             addIfMoved(client, fetch);
         } else {
@@ -59,9 +90,13 @@ final class RequestRecorder {
         return response -> {};
     }
 
-    private synchronized void add(Object request) {
+    private synchronized void add(Object request, String clientId) {
         FaultTable.find(request).ifPresent(selector -> {
-            Call call = call(selector, counts.merge(selector.name(), 1, Integer::sum), request);
+            Call call = call(
+                    selector,
+                    counts.merge(selector.name(), 1, Integer::sum),
+                    request,
+                    canMeetRebalance(request, clientId));
             // When and how often clients refresh their metadata depends on timing.
             boolean isNew = request instanceof MetadataRequest ? call.number() == 1 : repeats.isNew(request);
             if (isNew) {
@@ -70,12 +105,41 @@ final class RequestRecorder {
         });
     }
 
-    private Call call(Selector<?> selector, int number, Object request) {
+    private Call call(Selector<?> selector, int number, Object request, boolean canMeetRebalance) {
         return new Call(
                 selector,
                 number,
+                topic(selector, request),
                 LeaderMove.of(request, probe).isPresent(),
-                GroupMember.of(request).isPresent());
+                GroupMember.of(request).isPresent(),
+                canMeetRebalance);
+    }
+
+    /** Returns the topic that a request covers. Of several, it prefers one that no earlier request of the API has covered. */
+    private String topic(Selector<?> selector, Object request) {
+        List<String> topics = Partitions.in(request, probe).stream()
+                .map(TopicPartition::topic)
+                .toList();
+        for (String topic : topics) {
+            if (coveredTopics.add(List.of(selector.api(), topic))) {
+                return topic;
+            }
+        }
+        return topics.isEmpty() ? "" : topics.get(0);
+    }
+
+    /**
+     * Returns whether a request is a commit that its client could also send during a rebalance. Only classic groups reject those.
+     * An eager consumer gets no records then, so it must be one that also commits after an empty poll. Kafka Streams suspends
+     * its commits.
+     */
+    private boolean canMeetRebalance(Object request, String clientId) {
+        return !KafkaStreams.isClient(clientId)
+                && GroupMember.of(request).stream()
+                        .flatMap(member -> probe.groups().stream()
+                                .filter(group -> group.id().equals(member.groupId())))
+                        .anyMatch(group -> group.type().equals("classic")
+                                && (group.assignor().contains("cooperative") || idleConsumers.contains(clientId)));
     }
 
     /** Adds a fetch that follows a delivery. The one that got the records was already waiting when the run began. */
@@ -84,7 +148,7 @@ final class RequestRecorder {
         if (!selector.matches(fetch)) {
             return;
         }
-        Call call = call(selector, counts.merge(selector.name(), 1, Integer::sum), fetch);
+        Call call = call(selector, counts.merge(selector.name(), 1, Integer::sum), fetch, false);
         for (FetchRequest.FetchTopic topic : fetch.topics()) {
             for (FetchRequest.FetchPartition partition : topic.partitions()) {
                 Position old = positions.put(
@@ -104,7 +168,7 @@ final class RequestRecorder {
             for (FetchRequest.FetchPartition partition : topic.partitions()) {
                 Selector<?> selector = FaultTable.fetch(partition.partition(), partition.fetchOffset());
                 Call call = counted.computeIfAbsent(
-                        selector.name(), name -> call(selector, counts.merge(name, 1, Integer::sum), fetch));
+                        selector.name(), name -> call(selector, counts.merge(name, 1, Integer::sum), fetch, false));
                 positions.merge(
                         new FetchedPartition(client, topic.topic(), topic.topicId(), partition.partition()),
                         new Position(partition.fetchOffset(), call),
@@ -134,15 +198,20 @@ final class RequestRecorder {
         List<Fault> withoutReplica = new ArrayList<>();
         for (Call call : calls) {
             for (FaultKind kind : call.selector().kinds()) {
-                Fault fault = new Fault(kind, call.selector(), call.number());
-                if (kind == FaultKind.LEADER_MOVE && !call.canMoveLeader()) {
-                    withoutReplica.add(fault);
-                } else if ((kind != FaultKind.FENCED_MEMBER || call.hasMember())
-                        && (!kind.isFatal() || sweep.fatalErrors())) {
-                    possible.add(fault);
+                if (kind.isEnabled(sweep) && applies(kind, call)) {
+                    (kind.movesLeader() && !call.canMoveLeader() ? withoutReplica : possible)
+                            .add(new Fault(kind, call.selector(), call.number(), call.topic()));
                 }
             }
         }
         return Plan.of(possible, withoutReplica, sweep.maxRuns(), baseline);
+    }
+
+    private static boolean applies(FaultKind kind, Call call) {
+        return switch (kind) {
+            case FENCED_MEMBER -> call.hasMember();
+            case REBALANCE_AT_COMMIT -> call.canMeetRebalance();
+            default -> true;
+        };
     }
 }

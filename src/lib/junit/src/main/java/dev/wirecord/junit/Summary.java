@@ -18,6 +18,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         REPORTED_ERROR("passed by throwing the fatal error"),
         FAILED("failed"),
         ABORTED("aborted"),
+        LATE("took effect only after the assertions"),
         NEVER_FIRED("never fired");
 
         private final String description;
@@ -28,21 +29,33 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
     }
 
     private final String test;
+    private final FaultSweep sweep;
     private final Plan plan;
     private final Map<Fault, Result> results = new HashMap<>();
     private final Set<Fault> fired = new HashSet<>();
+    private final Set<String> coveredPairs = new HashSet<>();
+    private final MissedDuplicates duplicates = new MissedDuplicates();
     private final Set<Fault> withLateRecords = new HashSet<>();
 
-    Summary(String test, Plan plan) {
+    Summary(String test, FaultSweep sweep, Plan plan) {
+        this.sweep = sweep;
         this.test = test;
         this.plan = plan;
     }
 
-    synchronized void add(Fault fault, Result result, boolean hasFired) {
+    synchronized void add(Fault fault, Result result, boolean hasFired, boolean hasHitOtherTopic) {
         results.put(fault, result);
         if (hasFired) {
             fired.add(fault);
         }
+        if (hasFired && !hasHitOtherTopic && result != Result.LATE) {
+            coveredPairs.add(fault.pair());
+        }
+    }
+
+    /** Notes the duplicate writes of a run whose assertions have passed. */
+    synchronized void addDuplicates(Fault fault, DuplicateCheck.Result found, String reproduction) {
+        duplicates.add(fault, found, reproduction);
     }
 
     /** Notes that records were written or delivered after the test method of a run had returned. */
@@ -53,7 +66,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
     /**
      * Prints the summary. Build tools show the output of passed tests, but not their report entries.
      *
-     * @throws AssertionError if no fault has fired, because builds do not notice aborted runs
+     * @throws AssertionError if the assertions have missed a duplicate, or no fault has fired: builds do not notice aborted runs
      */
     @Override
     public synchronized void close() {
@@ -61,6 +74,14 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
             return;
         }
         System.out.println(text());
+        duplicates.check(plan.faults());
+        if (sweep.strict()
+                && !fired.isEmpty()
+                && results.size() == plan.faults().size()
+                && fired.stream().allMatch(fault -> results.get(fault) == Result.LATE)) {
+            throw new AssertionError("Every fault in the sweep of " + test + " took effect only after the assertions."
+                    + " Call kafka.verify() before them to wait for the clients");
+        }
         if (fired.isEmpty() && !results.containsValue(Result.FAILED)) {
             throw new AssertionError("No fault fired in the sweep of " + test + ", so it has tested nothing."
                     + " Make every run send the requests of the clean run: reset the application's state between runs,"
@@ -70,12 +91,12 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
 
     private String text() {
         StringBuilder text = new StringBuilder(
-                "Fault sweep of %s: %d of %d faults fired, covering %d of %d pairs of API and fault kind"
+                "Fault sweep of %s: %d of %d faults fired, covering %d of %d pairs of API and fault kind per topic"
                         .formatted(
                                 test,
                                 fired.size(),
                                 plan.faults().size() + plan.leftOut(),
-                                fired.stream().map(Fault::pair).distinct().count(),
+                                coveredPairs.size(),
                                 plan.pairs()));
         for (Result result : Result.values()) {
             List<String> names = names(fault -> results.get(fault) == result);
@@ -86,6 +107,16 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         }
         if (plan.leftOut() > 0) {
             text.append("\n  ").append(plan.leftOut()).append(" left out. ").append(plan.reason());
+        }
+        Set<String> testClients = plan.baseline().expectations().identities().testClients();
+        if (!testClients.isEmpty()) {
+            text.append("\n  No faults for the test's own clients, created at ")
+                    .append(ClientOrigins.describe(testClients));
+        }
+        if (!sweep.strict()) {
+            text.append("\n  Left out without strict = true: ")
+                    .append(sweep.fatalErrors() ? "" : "fatal errors, ")
+                    .append("rebalances, lost acks=1 records, and the checks for stalled groups and missed duplicates");
         }
         if (!withLateRecords.isEmpty()) {
             text.append("\n  Warning: records were written or delivered after the test method returned: ")

@@ -2,7 +2,6 @@ package dev.wirecord.junit;
 
 import dev.wirecord.net.MockBroker;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +22,16 @@ abstract class SweepRun
                 AfterEachCallback,
                 TestWatcher {
 
-    private final Duration quiet;
-    private final Baseline baseline;
+    final FaultSweep sweep;
     private volatile boolean usesInjectedMock;
     private volatile @Nullable SweptMock mock;
 
-    SweepRun(Duration quiet, Baseline baseline) {
-        this.quiet = quiet;
-        this.baseline = baseline;
+    SweepRun(FaultSweep sweep) {
+        this.sweep = sweep;
     }
+
+    /** Returns what earlier runs have shown. */
+    abstract Baseline known();
 
     /** Prepares the mock, before the test can use it. */
     abstract void onAttach(SweptMock swept);
@@ -52,7 +52,7 @@ abstract class SweepRun
     public final void beforeEach(ExtensionContext context) {
         usesInjectedMock = SharedMocks.usesInjectedMock(context);
         if (usesInjectedMock) {
-            InjectedMock.of(context).onStart(kafka -> attach(kafka, false));
+            InjectedMock.of(context).onStart(kafka -> attach(kafka, false, context));
         }
     }
 
@@ -79,16 +79,19 @@ abstract class SweepRun
                     .or(() -> SharedMocks.inFields(context))
                     .filter(kafka ->
                             mock().map(SweptMock::kafka).filter(kafka::equals).isEmpty())
-                    .ifPresent(kafka -> attach(kafka, true));
+                    .ifPresent(kafka -> attach(kafka, true, context));
         }
     }
 
-    private void attach(MockBroker kafka, boolean isShared) {
+    private void attach(MockBroker kafka, boolean isShared, ExtensionContext context) {
         mock().ifPresent(replaced -> replaced.probe().detach());
-        SweptMock swept = new SweptMock(kafka, isShared, quiet, baseline);
+        SweptMock swept = new SweptMock(kafka, isShared, sweep, known(), context.getRequiredTestClass());
         swept.probe().attach(swept);
         mock = swept;
         onAttach(swept);
+        if (isShared) {
+            swept.strict().ifPresent(StrictChecks::awaitEarlierFetches);
+        }
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.wirecord.net.internal.probe.MockProbes;
 import dev.wirecord.net.internal.probe.ObservedResponse;
 import dev.wirecord.net.rule.RequestContext;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ final class SweptMock implements MockObserver {
     private final boolean isShared;
     private final MockProbe probe;
     private final ClientActivity activity;
+    private final Optional<StrictChecks> strict;
+    private final AtomicReference<Runnable> atFirstVerify = new AtomicReference<>(() -> {});
 
     private volatile @Nullable RequestRecorder recorder;
     private volatile boolean hasRequests;
@@ -30,12 +34,14 @@ final class SweptMock implements MockObserver {
      *
      * @param isShared whether the mock and its clients outlive the run
      */
-    SweptMock(MockBroker kafka, boolean isShared, Duration quiet, Baseline baseline) {
+    SweptMock(MockBroker kafka, boolean isShared, FaultSweep sweep, Baseline baseline, Class<?> testClass) {
         this.kafka = kafka;
         this.isShared = isShared;
         this.probe = MockProbes.of(kafka);
-        this.activity = new ClientActivity(probe, quiet, baseline);
-
+        this.activity = new ClientActivity(probe, Duration.ofMillis(sweep.quietMillis()), baseline);
+        this.strict = sweep.strict()
+                ? Optional.of(new StrictChecks(probe, testClass, baseline.expectations(), activity.maxWait()))
+                : Optional.empty();
         this.remainingWait = baseline.becomesQuiet() ? activity.maxWait() : Duration.ZERO;
     }
 
@@ -53,6 +59,21 @@ final class SweptMock implements MockObserver {
 
     ClientActivity activity() {
         return activity;
+    }
+
+    /** Returns the checks of a strict sweep. */
+    Optional<StrictChecks> strict() {
+        return strict;
+    }
+
+    /** Returns whether a client is the test's own, and gets no faults. */
+    boolean isTestClient(String clientId) {
+        return strict.filter(checks -> checks.isTestClient(clientId)).isPresent();
+    }
+
+    /** Sets the action that the first call of {@code verify} runs, once the clients are quiet. */
+    void atFirstVerify(Runnable action) {
+        atFirstVerify.set(action);
     }
 
     boolean hasRequests() {
@@ -73,10 +94,13 @@ final class SweptMock implements MockObserver {
     public Consumer<ObservedResponse> onRequest(Object request, RequestContext context) {
         hasRequests = true;
         Consumer<ObservedResponse> listener = activity.onRequest(request, context.clientId());
+        if (strict.isPresent()) {
+            listener = strict.get().onRequest(request, context.clientId()).andThen(listener);
+        }
         RequestRecorder current = recorder;
-        return current == null
+        return current == null || isTestClient(context.clientId())
                 ? listener
-                : current.onRequest(request, context.remoteAddress()).andThen(listener);
+                : current.onRequest(request, context).andThen(listener);
     }
 
     @Override
@@ -84,6 +108,7 @@ final class SweptMock implements MockObserver {
         long start = System.nanoTime();
         await(spend(0));
         spend(System.nanoTime() - start);
+        strict.ifPresent(checks -> checks.duplicates().onRead());
     }
 
     private synchronized Duration spend(long nanos) {
@@ -94,6 +119,8 @@ final class SweptMock implements MockObserver {
     @Override
     public void beforeVerify() {
         await(activity.maxWait());
+        atFirstVerify.getAndSet(() -> {}).run();
+        strict.ifPresent(checks -> checks.duplicates().onRead());
     }
 
     private void await(Duration limit) {

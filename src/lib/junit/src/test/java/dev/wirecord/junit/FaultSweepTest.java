@@ -137,6 +137,15 @@ class FaultSweepTest {
     }
 
     @Test
+    void aFailedCleanRunFailsTheWholeSweepSoThatItsRetryCannotPassAlone() {
+        assertEquals(
+                List.of(
+                        "No fault was injected, because the clean run failed. A retry of that run alone would test nothing"),
+                sweep("failsWhenWarm").containerFailures());
+        assertEquals(1, sweep("alwaysFails").containerFailures().size());
+    }
+
+    @Test
     void aSkippedWarmUpDoesNotEndTheSweep() {
         Sweep sweep = sweep("selectsRunsByName");
 
@@ -202,9 +211,10 @@ class FaultSweepTest {
     @Test
     void aSweepEndsWithOneSummary() {
         assertEquals("""
-                Fault sweep of SweptMethods.sendsLessLater: 1 of 2 faults fired, covering 1 of 1 pairs of API and fault kind
+                Fault sweep of SweptMethods.sendsLessLater: 1 of 2 faults fired, covering 1 of 1 pairs of API and fault kind per topic
                   1 passed
                   1 never fired: ListGroups #2: lost response
+                  Left out without strict = true: fatal errors, rebalances, lost acks=1 records, and the checks for stalled groups and missed duplicates
                 """, sweep("sendsLessLater").output());
         assertEquals(List.of(), sweep("sendsLessLater").containerFailures());
         assertEquals("", sweep("alwaysFails").output());
@@ -261,17 +271,17 @@ class FaultSweepTest {
                 sweep.names(Status.SUCCESSFUL));
         assertEquals(List.of("9 faults left out"), sweep.names(Status.SKIPPED));
         String reason = sweep.run("9 faults left out").message();
-        assertTrue(reason.startsWith("Beyond maxRuns = 2: Produce outage of responses (1), "), reason);
+        assertTrue(reason.startsWith("Beyond maxRuns = 2: Produce outage of responses on orders (1), "), reason);
         assertTrue(reason.endsWith("Set maxRuns = 11 to run them."), reason);
         assertTrue(sweep.output().contains("2 of 11 faults fired, covering 2 of 11 pairs"), sweep::output);
-        assertTrue(sweep.output().endsWith("  9 left out. " + reason + "\n"), sweep::output);
+        assertTrue(sweep.output().contains("  9 left out. " + reason + "\n"), sweep::output);
     }
 
     @Test
     void leaderMovesWithoutASecondReplicaAreReported() {
         String reason = Sweep.of(OneBroker.class).with(Status.SKIPPED).get(0).message();
 
-        assertTrue(reason.contains("No second in-sync replica: Produce leader move (1)."), reason);
+        assertTrue(reason.contains("No second in-sync replica: Produce leader move on orders (1)."), reason);
     }
 
     @Test
@@ -317,6 +327,6 @@ class FaultSweepTest {
 
         assertEquals(List.of(WARM_UP, CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
         assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
-        assertTrue(sweep.output().endsWith("  1 passed\n  1 failed: " + SECOND + "\n"), sweep::output);
+        assertTrue(sweep.output().contains("  1 passed\n  1 failed: " + SECOND + "\n"), sweep::output);
     }
 }

@@ -180,10 +180,14 @@ class InjectedFaultsTest {
     void eachFaultReachesTheClientAsItsNameSays() {
         Sweep runs = sweep.method("failsOnAnyFault");
         assertEquals(List.of("warm-up run", "clean run"), runs.names(Status.SUCCESSFUL), runs::toString);
+        Set<FaultKind> strictOnly =
+                Set.of(FaultKind.UNREPLICATED_WRITE, FaultKind.REBALANCE_AT_COMMIT, FaultKind.REBALANCE_AFTER_DELIVERY);
         for (FaultKind kind : FaultKind.values()) {
-            // Fatal errors are off by default.
+            // Fatal errors and the faults of a strict sweep are off by default.
             assertEquals(
-                    !kind.isFatal(), runs.names(Status.FAILED).toString().contains(kind.description()), runs::toString);
+                    !kind.isFatal() && !strictOnly.contains(kind),
+                    runs.names(Status.FAILED).toString().contains(kind.description()),
+                    runs::toString);
         }
         for (Run run : runs.with(Status.FAILED)) {
             String name = run.name();

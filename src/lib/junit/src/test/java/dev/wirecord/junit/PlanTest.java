@@ -20,7 +20,7 @@ class PlanTest {
         List<Fault> faults = new ArrayList<>();
         for (int call = 1; call <= calls; call++) {
             for (FaultKind kind : selector.kinds()) {
-                faults.add(new Fault(kind, selector, call));
+                faults.add(new Fault(kind, selector, call, ""));
             }
         }
         return faults;
@@ -31,10 +31,10 @@ class PlanTest {
         List<Fault> all = faults(PRODUCE, 10_000);
         all.addAll(faults(COMMIT, 1));
 
-        Plan plan = Plan.of(all, List.of(), 13, Baseline.UNKNOWN);
+        Plan plan = Plan.of(all, List.of(), 14, Baseline.UNKNOWN);
 
-        assertEquals(13, plan.faults().size());
-        assertEquals(all.size() - 13, plan.leftOut());
+        assertEquals(14, plan.faults().size());
+        assertEquals(all.size() - 14, plan.leftOut());
         assertEquals(combinations(all), combinations(plan.faults()));
     }
 
@@ -59,6 +59,27 @@ class PlanTest {
         return faults.stream()
                 .map(fault -> fault.selector().api() + " " + fault.kind())
                 .collect(Collectors.toSet());
+    }
+
+    @Test
+    void everyTopicGetsItsFatalErrorsBeforeOtherApisGetAnyFault() {
+        List<Fault> all = new ArrayList<>();
+        for (int call = 1; call <= 20; call++) {
+            for (FaultKind kind : PRODUCE.kinds()) {
+                all.add(new Fault(kind, PRODUCE, call, call == 7 ? "invoices" : "orders"));
+            }
+        }
+        all.addAll(faults(COMMIT, 1));
+
+        Plan plan = Plan.of(all, List.of(), 10, Baseline.UNKNOWN);
+
+        assertEquals(
+                List.of("Produce fatal error on invoices", "Produce fatal error after handling on invoices"),
+                plan.faults().stream()
+                        .filter(fault -> fault.call() == 7)
+                        .map(Fault::pair)
+                        .toList());
+        assertEquals(2 * PRODUCE.kinds().size() + COMMIT.kinds().size(), plan.pairs());
     }
 
     @Test

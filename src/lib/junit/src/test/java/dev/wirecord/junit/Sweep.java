@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +21,7 @@ import org.junit.platform.testkit.engine.Execution;
 import org.junit.platform.testkit.engine.TerminationInfo;
 
 /** The results of test classes that ran in a JUnit engine of their own. */
-record Sweep(List<Run> runs, List<String> containerFailures, String output) {
+record Sweep(List<Run> runs, Map<UniqueId, String> failedContainers, String output) {
 
     enum Status {
         SUCCESSFUL,
@@ -72,11 +73,12 @@ record Sweep(List<Run> runs, List<String> containerFailures, String output) {
         return new Sweep(
                 results.testEvents().executions().stream().map(Sweep::run).toList(),
                 results.containerEvents().failed().stream()
-                        .map(event -> event.getRequiredPayload(TestExecutionResult.class)
-                                .getThrowable()
-                                .map(Throwable::getMessage)
-                                .orElse(""))
-                        .toList(),
+                        .collect(Collectors.toMap(
+                                event -> event.getTestDescriptor().getUniqueId(),
+                                event -> event.getRequiredPayload(TestExecutionResult.class)
+                                        .getThrowable()
+                                        .map(Throwable::getMessage)
+                                        .orElse(""))),
                 output.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"));
     }
 
@@ -109,7 +111,26 @@ record Sweep(List<Run> runs, List<String> containerFailures, String output) {
     }
 
     Sweep method(String name) {
-        return new Sweep(runs.stream().filter(run -> run.method().equals(name)).toList(), containerFailures, output);
+        return where(":" + name + "(");
+    }
+
+    Sweep only(Class<?> testClass) {
+        return where("[class:" + testClass.getName() + "]");
+    }
+
+    private Sweep where(String idPart) {
+        Map<UniqueId, String> containers = new HashMap<>(failedContainers);
+        containers.keySet().removeIf(id -> !id.toString().contains(idPart));
+        return new Sweep(
+                runs.stream()
+                        .filter(run -> run.id().toString().contains(idPart))
+                        .toList(),
+                containers,
+                output);
+    }
+
+    List<String> containerFailures() {
+        return List.copyOf(failedContainers.values());
     }
 
     List<Run> with(Status status) {
@@ -133,6 +154,6 @@ record Sweep(List<Run> runs, List<String> containerFailures, String output) {
 
     @Override
     public String toString() {
-        return runs.stream().map(Run::toString).collect(Collectors.joining("\n")) + "\n" + containerFailures;
+        return runs.stream().map(Run::toString).collect(Collectors.joining("\n")) + "\n" + containerFailures();
     }
 }

@@ -6,12 +6,15 @@ import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ShareAcknowledgeRequest;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** A partition that a request names. */
-record TopicPartition(String topic, int partition) {
+/** Finds the partitions that requests name. */
+final class Partitions {
+
+    private Partitions() {}
 
     /** Returns the partitions of a request that goes to their leader; empty for other requests. */
     static List<TopicPartition> in(Object request, MockProbe probe) {
@@ -41,7 +44,8 @@ record TopicPartition(String topic, int partition) {
         return found;
     }
 
-    private static TopicPartition of(String name, UUID id, int partition, MockProbe probe) {
+    /** Returns a partition whose topic a message identifies by name or, if that is empty, by id. */
+    static TopicPartition of(String name, UUID id, int partition, MockProbe probe) {
         return new TopicPartition(name.isEmpty() ? probe.topicName(id).orElse("") : name, partition);
     }
 }

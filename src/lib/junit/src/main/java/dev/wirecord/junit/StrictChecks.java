@@ -1,0 +1,114 @@
+package dev.wirecord.junit;
+
+import dev.wirecord.junit.Expectations.Progress;
+import dev.wirecord.net.internal.probe.MockProbe;
+import dev.wirecord.net.internal.probe.ObservedResponse;
+import dev.wirecord.net.internal.probe.TopicPartition;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The observations and checks that a strict sweep adds to one run. Thread-safe. */
+final class StrictChecks {
+
+    /** Exceeds the default intervals of heartbeats and of auto-commit together. */
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(10);
+
+    private final MockProbe probe;
+    private final ClientOrigins origins;
+    private final Expectations expected;
+    private final Duration progressTimeout;
+    private final Consumption consumption;
+    private final ClientRoles roles;
+    private final DuplicateCheck duplicates;
+    private final Set<String> testClientIds = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the checks of a run.
+     *
+     * @param maxWait the limit of a wait for the clients, which grows with the quiet period of a slow application
+     */
+    StrictChecks(MockProbe probe, Class<?> testClass, Expectations expected, Duration maxWait) {
+        this.probe = probe;
+        this.origins = new ClientOrigins(testClass);
+        this.expected = expected;
+        this.progressTimeout = PROGRESS_TIMEOUT.plus(maxWait);
+        this.consumption = new Consumption(probe);
+        this.roles = new ClientRoles(origins, SharedMocks.hasSpringAnnotation(testClass), probe);
+        this.duplicates = new DuplicateCheck(probe, consumption, expected.identities());
+    }
+
+    Consumption consumption() {
+        return consumption;
+    }
+
+    DuplicateCheck duplicates() {
+        return duplicates;
+    }
+
+    /** Notes a request, and returns the listener for its response. */
+    Consumer<ObservedResponse> onRequest(Object request, String clientId) {
+        // The origin of a client is forgotten when it closes.
+        if (origins.placeInTest(clientId)
+                .filter(expected.identities().testClients()::contains)
+                .isPresent()) {
+            testClientIds.add(clientId);
+        } else if (origins.isKnown(clientId)) {
+            testClientIds.remove(clientId);
+        }
+        return roles.onRequest(request, clientId).andThen(consumption.onRequest(request, clientId));
+    }
+
+    /** Returns whether a client that has sent a request is the test's own, and gets no faults. */
+    boolean isTestClient(String clientId) {
+        return testClientIds.contains(clientId);
+    }
+
+    /** Waits for the fetches that the consumers of a shared mock began before this run, whose responses it would miss. */
+    void awaitEarlierFetches() {
+        Set<Object> earlier = probe.waitingFetches();
+        Poller.await(
+                () -> Collections.disjoint(earlier, probe.waitingFetches()) && shareConsumersHaveFetched(),
+                ProgressCheck.FETCH_TIMEOUT);
+    }
+
+    /** Returns whether every share consumer has begun a fetch in this run, and so finished its earlier one. */
+    private boolean shareConsumersHaveFetched() {
+        return probe.groups().stream()
+                .filter(group -> group.type().equals("share"))
+                .flatMap(group -> group.assignments().entrySet().stream())
+                .allMatch(member -> member.getValue().isEmpty()
+                        || consumption.startedFetches().containsKey(member.getKey()));
+    }
+
+    /** Returns the clients and topics of this run, for the later ones. */
+    Identities identities() {
+        return new Identities(
+                roles.testClients(),
+                probe.endOffsets().keySet().stream()
+                        .map(TopicPartition::topic)
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** Returns the progress of the groups in a clean run. */
+    Progress measureProgress() {
+        return progressCheck().measure();
+    }
+
+    /** Waits for the progress of the clean run, and throws an {@link AssertionError} if a group does not make it. */
+    void requireProgress(Progress progress) {
+        progressCheck().require(progress, progressTimeout);
+    }
+
+    /** Returns whether Kafka Streams has reacted to a failed send as it should: it stops, and does not commit the input. */
+    boolean hasStreamsStopped() {
+        return progressCheck().hasStreamsStopped();
+    }
+
+    private ProgressCheck progressCheck() {
+        return new ProgressCheck(probe, consumption, expected.identities(), this::isTestClient);
+    }
+}
