@@ -168,6 +168,37 @@ class MalformedResponseTest {
         assertEquals(List.of(true, true, true), validity(explain(produce + heartbeat(7) + "00000006 00000007 0000")));
     }
 
+    /** With correlation id 7, the response also starts like a Produce v7 request. */
+    @ParameterizedTest
+    @CsvSource({
+        "0000000c 00000063 00000000 00000000, 99, true",
+        "0000000c 00000007 00000000 00000000, 7, true",
+        "00000008 00000063 00000000, 99, false",
+        "00000010 00000063 00000000 00000000, 99, false",
+        "00000063 00000000 00000000, 99, false"
+    })
+    void aResponseToAcksZeroIsAnUnexpectedProduceResponse(String response, int correlationId, boolean isValid) {
+        List<Recognition> found = explain(produceWithAcksZero(correlationId) + response);
+
+        assertEquals(List.of("ProduceRequest v7", "ProduceResponse v7"), titles(found));
+        assertEquals(isValid, found.get(1).advice().size() == 1);
+        assertEquals(
+                "The response to Produce v7 (correlation id " + correlationId
+                        + ") is unexpected: the request has acks=0, so the server must not respond.",
+                found.get(1).advice().get(0));
+    }
+
+    @Test
+    void aProduceRequestIsNotAResponseToAcksZero() {
+        List<Recognition> found = explain(produceWithAcksZero(7) + produceWithAcksZero(8));
+
+        assertEquals(List.of("ProduceRequest v7", "ProduceRequest v7"), titles(found));
+    }
+
+    private static String produceWithAcksZero(int correlationId) {
+        return framed("0000 0007 %08x 0003617070 ffff 0000 00001388 00000000".formatted(correlationId));
+    }
+
     @Test
     @Tag("slow")
     void everyDamagedResponseKeepsItsTitle() {

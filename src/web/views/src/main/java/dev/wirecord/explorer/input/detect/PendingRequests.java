@@ -26,14 +26,21 @@ final class PendingRequests {
         final RequestId id;
         final String clientId;
 
-        private Request(RequestId id, String clientId) {
+        /** False for Produce with acks=0. */
+        final boolean expectsResponse;
+
+        private Request(RequestId id, String clientId, boolean expectsResponse) {
             this.id = id;
             this.clientId = clientId;
+            this.expectsResponse = expectsResponse;
         }
     }
 
     private final Map<Integer, Queue<Request>> byCorrelationId = new HashMap<>();
     private final Set<Request> awaitingResponse = new LinkedHashSet<>();
+
+    /** The latest request with acks=0 for each correlation id, because a faulty server may respond to it. */
+    private final Map<Integer, Request> acksZero = new HashMap<>();
 
     /** Returns the client id of a request; empty if it is null, or if the header is malformed. */
     static String clientId(MessageTree request) {
@@ -46,7 +53,7 @@ final class PendingRequests {
                 .orElse("");
     }
 
-    /** Registers a valid request, unless it is a Produce request with acks=0, which gets no response. */
+    /** Registers a valid request. */
     void add(byte[] frame, MessageTree tree) {
         RequestId id =
                 new RequestId(BigEndian.getShort(frame, 4), BigEndian.getShort(frame, 6), BigEndian.getInt(frame, 8));
@@ -55,19 +62,22 @@ final class PendingRequests {
                         .flatMap(body -> body.child("Acks"))
                         .filter(acks -> acks.value() instanceof Short value && value == 0)
                         .isPresent();
+        Request request = new Request(id, clientId(tree), !hasNoAcks);
         if (hasNoAcks) {
+            acksZero.put(id.correlationId(), request);
             return;
         }
-        Request request = new Request(id, clientId(tree));
         byCorrelationId
                 .computeIfAbsent(id.correlationId(), any -> new ArrayDeque<>())
                 .add(request);
         awaitingResponse.add(request);
     }
 
-    /** Returns the oldest request with a correlation id. */
+    /** Returns the oldest request with a correlation id; one with acks=0 only if there is no other. */
     Optional<Request> find(int correlationId) {
-        return Optional.ofNullable(byCorrelationId.get(correlationId)).map(Queue::peek);
+        return Optional.ofNullable(byCorrelationId.get(correlationId))
+                .map(Queue::peek)
+                .or(() -> Optional.ofNullable(acksZero.get(correlationId)));
     }
 
     /** Returns the oldest requests with a correlation id, which a client uses again after it has reconnected. */
@@ -99,6 +109,7 @@ final class PendingRequests {
 
     void remove(Request request) {
         removeCandidate(request);
+        acksZero.remove(request.id.correlationId(), request);
         Queue<Request> sameId = byCorrelationId.get(request.id.correlationId());
         if (sameId != null && sameId.remove(request) && sameId.isEmpty()) {
             byCorrelationId.remove(request.id.correlationId());

@@ -201,6 +201,6 @@ public final class ResponseMatcher {
     }
 
     private ResponseType type(Request request) {
-        return new ResponseType(registry, explainers, request.id);
+        return new ResponseType(registry, explainers, request.id, request.expectsResponse);
     }
 }

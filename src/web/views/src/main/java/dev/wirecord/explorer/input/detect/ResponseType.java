@@ -19,13 +19,19 @@ public final class ResponseType {
     private final boolean isOlder;
     private final MessageSequence.Explainers explainers;
     private final RequestId request;
+    private final boolean isExpected;
 
     public ResponseType(CodecRegistry current, MessageSequence.Explainers explainers, RequestId request) {
+        this(current, explainers, request, true);
+    }
+
+    ResponseType(CodecRegistry current, MessageSequence.Explainers explainers, RequestId request, boolean isExpected) {
         Optional<CodecRegistry> older = OlderKafka.with(current, request.apiKey(), request.apiVersion());
         this.registry = older.orElse(current);
         this.isOlder = older.isPresent();
         this.explainers = explainers;
         this.request = request;
+        this.isExpected = isExpected;
     }
 
     /** Explains a frame as this response, and says what is wrong if it is malformed. */
@@ -36,6 +42,10 @@ public final class ResponseType {
 
     Recognition recognition(MessageTree tree, List<String> advice) {
         Recognition found = new Recognition("a response frame of " + api() + " v" + tree.version(), tree, advice);
+        if (!isExpected) {
+            found = found.advised(
+                    subject() + " is unexpected: the request has acks=0, so the server must not respond.");
+        }
         return isOlder ? found.advised(MessageSequence.OLDER) : found;
     }
 
