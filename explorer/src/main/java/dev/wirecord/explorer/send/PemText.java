@@ -8,7 +8,6 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -42,12 +41,10 @@ final class PemText {
      */
     static KeyStore keyStore(String text, String source, @Nullable String password)
             throws IOException, GeneralSecurityException {
-        List<X509Certificate> certificates = new ArrayList<>();
+        List<X509Certificate> certificates = certificates(text, source);
         MatchResult key = null;
         for (MatchResult block : BLOCK.matcher(text).results().toList()) {
-            if (block.group(1).equals("CERTIFICATE") || isTrustedForServers(block, source)) {
-                certificates.add(certificate(block, source));
-            } else if (block.group(1).endsWith("PRIVATE KEY")) {
+            if (block.group(1).endsWith("PRIVATE KEY")) {
                 key = block;
             }
         }
@@ -63,6 +60,15 @@ final class PemText {
                     .addTo(store, keyPassword);
         }
         return store;
+    }
+
+    /** Returns the certificates of the text, except those whose trust settings exclude server authentication. */
+    static List<X509Certificate> certificates(String text, String source) {
+        return BLOCK.matcher(text)
+                .results()
+                .filter(block -> block.group(1).equals("CERTIFICATE") || isTrustedForServers(block, source))
+                .map(block -> certificate(block, source))
+                .toList();
     }
 
     /** Returns whether a block is an OpenSSL TRUSTED CERTIFICATE whose trust settings allow server authentication. */

@@ -35,6 +35,7 @@ final class TlsConfigs {
             + "|key\\.(location|password|pem)|certificate\\.(location|pem))";
 
     private static final String[] STORE_TYPES = {"JKS", "PKCS12", "PEM", "JCEKS"};
+    private static final int MAX_NAMED_FILES = 5;
 
     private final ClientConfig config;
     private final TlsFiles options;
@@ -147,7 +148,21 @@ final class TlsConfigs {
         if (store.size() == 0) {
             throw config.error(name + " must have at least one PEM certificate, but has none.");
         }
+        if (name.equals("ssl.ca.location") && Files.isDirectory(path(name))) {
+            warnAboutUnhashed(name, CaDirectory.ignoredByOpenSsl(path(name)));
+        }
         return store;
+    }
+
+    /** Warns instead of rejecting the files, because configs that rely on them must keep working. */
+    private void warnAboutUnhashed(String name, List<String> files) {
+        if (!files.isEmpty()) {
+            int shown = Math.min(files.size(), MAX_NAMED_FILES);
+            config.warn("trusting certificates in " + name + " that OpenSSL and librdkafka ignore, because they have no"
+                    + " hashed file name: " + String.join(", ", files.subList(0, shown))
+                    + (shown < files.size() ? " and " + (files.size() - shown) + " more" : "")
+                    + ". Remove these files, or name them *.pem and run \"openssl rehash\".");
+        }
     }
 
     private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {

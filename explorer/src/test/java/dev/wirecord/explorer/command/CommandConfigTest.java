@@ -209,6 +209,32 @@ class CommandConfigTest {
                 .expect(0);
     }
 
+    /** {@code openssl x509 -subject_hash} prints fe3b3fc7 for CN=broker. */
+    @ParameterizedTest
+    @CsvSource({
+        "fe3b3fc7.0, ''",
+        "fe3b3fc7.1, 'ca.crt, fe3b3fc7.1'",
+        "00000000.0, '00000000.0, ca.crt'",
+        "ca.crt.disabled, 'ca.crt, ca.crt.disabled'"
+    })
+    void warnsAboutTheFilesOfACaDirectoryThatOpenSslIgnores(String copy, String ignored) throws IOException {
+        Path directory = Files.createTempDirectory(folder, "ca");
+        Files.copy(key.certificatePem(), directory.resolve("ca.crt"));
+        Files.copy(key.certificatePem(), directory.resolve(copy));
+        Files.writeString(directory.resolve("README"), "no certificate");
+
+        Run run = send(saslTls, file(KCAT + "ssl.ca.location=" + path(directory), UTF_8))
+                .expect(0);
+
+        assertEquals(
+                ignored.isEmpty()
+                        ? ""
+                        : "trusting certificates in ssl.ca.location that OpenSSL and librdkafka ignore, because they"
+                                + " have no hashed file name: " + ignored
+                                + ". Remove these files, or name them *.pem and run \"openssl rehash\".",
+                warnings(run).replaceFirst(".*\\.properties: ", ""));
+    }
+
     @Test
     void librdkafkaReadsBareRsaAndEcKeysFromTheirOwnFile() throws Exception {
         Path rsa = Files.writeString(folder.resolve("rsa.key"), TestKey.pem("RSA PRIVATE KEY", bare(privateKey(key))));
