@@ -23,6 +23,7 @@ import dev.wirecord.explorer.command.StandardOutput;
 import dev.wirecord.explorer.command.TerminalInput;
 import dev.wirecord.explorer.command.VersionsCommand;
 import dev.wirecord.explorer.command.WirecordVersion;
+import dev.wirecord.explorer.command.terminal.OutOfMemory;
 import dev.wirecord.explorer.input.InputException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ public final class Wirecord {
 
     /** Runs the command and exits with its code. */
     public static void main(String[] arguments) {
+        Thread.setDefaultUncaughtExceptionHandler(OutOfMemory.handler(System.err));
         // From Java 22 on there is a console even where there is no terminal, unless the old one is asked for.
         System.setProperty("jdk.console", System.getProperty("jdk.console", "java.base"));
         StandardOutput output = StandardOutput.install();
@@ -96,9 +98,11 @@ public final class Wirecord {
             return command.execute(arguments);
         } catch (InputException e) {
             return ShortErrors.refuse(command, e.getMessage());
-        } catch (OutOfMemoryError e) {
-            return ShortErrors.refuse(
-                    command, "out of memory; increase the heap, for example with JDK_JAVA_OPTIONS=-Xmx8g");
+        } catch (RuntimeException | Error e) {
+            if (OutOfMemory.caused(e)) {
+                return OutOfMemory.report(command.getErr());
+            }
+            throw e;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.command;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.DuplicateCodecException;
+import dev.wirecord.explorer.command.terminal.OutOfMemory;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -72,6 +73,9 @@ public final class ClassPathOption implements IExecutionStrategy {
         } catch (IOException | TypeConversionException | DuplicateCodecException e) {
             throw invalid(command, String.valueOf(e.getMessage()));
         } catch (LinkageError | ServiceConfigurationError e) {
+            if (OutOfMemory.caused(e)) {
+                return OutOfMemory.report(command.getErr());
+            }
             throw invalid(command, describe(e));
         } finally {
             thread.setContextClassLoader(previous);

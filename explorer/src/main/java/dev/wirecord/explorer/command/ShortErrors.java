@@ -5,6 +5,7 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.command.terminal.OutOfMemory;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.json.JsonMismatchException;
 import dev.wirecord.explorer.json.JsonTextException;
@@ -68,6 +69,9 @@ public final class ShortErrors implements IExecutionExceptionHandler, IParameter
     }
 
     private static int code(Exception error, CommandLine command) throws Exception {
+        if (OutOfMemory.caused(error)) {
+            return OutOfMemory.report(command.getErr());
+        }
         if (error instanceof UnknownNameException
                 || error instanceof UnknownApiException
                 || error instanceof UnsupportedVersionException) {

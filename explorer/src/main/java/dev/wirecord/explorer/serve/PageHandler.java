@@ -59,7 +59,10 @@ final class PageHandler implements HttpHandler {
             try {
                 answer = answer(exchange);
             } catch (RuntimeException e) {
-                answer = Answer.plain(Answer.FAILED, "Failed to render the page: " + e);
+                // The template engine wraps errors.
+                answer = e.getCause() instanceof OutOfMemoryError
+                        ? Answer.busy()
+                        : Answer.plain(Answer.FAILED, "Failed to render the page: " + e);
             } catch (OutOfMemoryError e) {
                 answer = Answer.busy();
             }
