@@ -35,12 +35,13 @@ import picocli.CommandLine.Mixin;
 /** The {@code wirecord} command. */
 @Command(
         name = "wirecord",
-        description = "Decodes, encodes and inspects Kafka protocol messages and traffic.",
+        description = "Diagnoses Kafka traffic, and decodes, encodes and sends protocol messages.",
         mixinStandardHelpOptions = true,
         versionProvider = WirecordVersion.class,
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  wirecord explain --summary app.pcap    # diagnose a packet capture",
             "  wirecord apis                          # list the APIs",
             "  wirecord smallest Heartbeat            # show a minimal message",
             "  wirecord explain -f request.bin        # decode bytes or a capture",
@@ -128,7 +129,9 @@ public final class Wirecord {
                     && arguments.length > 0
                     && type.getAnnotation(Command.class).name().equals(arguments[0])) {
                 Root root = new Root();
-                return configure(new CommandLine(root).addSubcommand(type), root.classPath);
+                // Picocli applies a command's model transformer only in this constructor.
+                CommandLine subcommand = new CommandLine(type);
+                return configure(new CommandLine(root).addSubcommand(subcommand), root.classPath);
             }
         }
         return commandLine();

@@ -54,16 +54,28 @@ import picocli.CommandLine.Spec;
 /** {@code wirecord explain}: what bytes mean. */
 @Command(
         name = "explain",
-        header = "Decodes message bytes, captures, recordings and a broker's files.",
+        header = "Diagnoses captures, and decodes messages and a broker's files.",
+        modelTransformer = ExplainMode.GroupedHelp.class,
+        customSynopsis = {
+            "wirecord explain [--summary | --site=DIR] [OPTION...] CAPTURE...",
+            "       wirecord explain [OPTION...] [HEX|FILE...]",
+            "       wirecord explain [OPTION...] SEGMENT|INDEX|DIRECTORY"
+        },
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = {
-            "Shows every field of a message with its offset, size, type, value and meaning.",
-            "The input can be raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or"
-                    + " a log line. The first line of output reports how it was interpreted.",
-            "Without options, frames are read as requests, or as responses if their API can be determined. Malformed input is explained up to the error.",
-            "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with its response, summarizes the traffic, or writes a web page. Several capture files are read as one.",
-            "For a broker's file, such as a log segment or an index, or for a log directory, it lists the contents. There, --topic names the topic of a segment outside its directory."
+            "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with its"
+                    + " response. --summary diagnoses the traffic, and --site writes a web page. Several capture files"
+                    + " are read as one.",
+            "",
+            "For message bytes, it shows every field with its offset, size, type, value and meaning. The input can be"
+                    + " raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or a log line. The"
+                    + " first line of output reports how it was interpreted. Without options, frames are read as"
+                    + " requests, or as responses if their API can be determined. Malformed input is explained up to"
+                    + " the error.",
+            "",
+            "For a broker's file, such as a log segment or an index, or for a log directory, it lists the contents."
+                    + " There, --topic names the topic of a segment outside its directory."
         },
         footerHeading = "%nExamples:%n",
         footer = {

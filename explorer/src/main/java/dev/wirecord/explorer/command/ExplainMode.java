@@ -2,12 +2,18 @@ package dev.wirecord.explorer.command;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.wirecord.explorer.command.terminal.OptionGroups;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /** The kinds of input and output of {@code explain}, and the table of the options that apply to each. */
@@ -57,6 +63,38 @@ enum ExplainMode {
 
     ExplainMode(String subject) {
         this.subject = subject;
+    }
+
+    /** Groups the options in the help by the kind of input that they apply to. */
+    static final class GroupedHelp implements IModelTransformer {
+
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            Map<String, List<String>> groups = new LinkedHashMap<>();
+            List<String> bytes = optionsOf(Set.of(BYTES));
+            List<String> traffic = optionsOf(Set.of(LISTING, SUMMARY, PAGE));
+            List<String> stored = optionsOf(Set.of(STORED));
+            List<String> common = bytes.stream()
+                    .filter(traffic::contains)
+                    .filter(stored::contains)
+                    .toList();
+            groups.put("Options for captures and recordings", traffic);
+            groups.put("Options for message bytes", bytes);
+            groups.put("Options for a broker's files", stored);
+            groups.replaceAll((heading, options) ->
+                    options.stream().filter(option -> !common.contains(option)).toList());
+            groups.put("Common options", common);
+            spec.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new OptionGroups(groups));
+            return spec;
+        }
+
+        private static List<String> optionsOf(Set<ExplainMode> modes) {
+            return OPTIONS.entrySet().stream()
+                    .filter(option -> !Collections.disjoint(option.getValue(), modes))
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** Reports each given option that does not apply in this mode. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -60,6 +61,42 @@ class ExplainModeTest {
         assertEquals(
                 explain().options().stream().map(OptionSpec::longestName).collect(Collectors.toSet()),
                 ExplainMode.OPTIONS.keySet());
+    }
+
+    @Test
+    void theHelpDescribesEveryOptionOnceUnderItsKindOfInput() throws Exception {
+        // In a process, because main() builds its command line in another way.
+        Process process = start("explain", "--help");
+        String help = new String(process.getInputStream().readAllBytes(), UTF_8).replace("\r\n", "\n");
+        assertEndsQuietly(process);
+
+        for (String option : ExplainMode.OPTIONS.keySet()) {
+            Pattern line = Pattern.compile("(?m)^ {2,6}(-\\w+, )?" + option + "[=\\s]");
+            assertEquals(1, line.matcher(help).results().count(), option);
+        }
+        assertTrue(section(help, "Options for captures and recordings").contains("--min-latency"), help);
+        assertTrue(section(help, "Options for message bytes").contains("--response"), help);
+        assertTrue(
+                section(help, "Options for a broker's files").endsWith("Also: --all, --records, --topic, --trees"),
+                help);
+        assertTrue(section(help, "Common options").contains("--schemas"), help);
+        assertEquals(help, Run.of("help", "explain").expect(0).out());
+    }
+
+    private static String section(String help, String heading) {
+        int start = help.indexOf(heading + ":\n");
+        return help.substring(start, help.indexOf("\n\n", start));
+    }
+
+    @Test
+    void theTopLevelHelpShowsHowToDiagnoseACapture() {
+        String help = Run.of("--help").expect(0).out();
+
+        assertTrue(
+                Pattern.compile("wirecord explain --summary \\S+ +# diagnose")
+                        .matcher(help)
+                        .find(),
+                help);
     }
 
     @ParameterizedTest
