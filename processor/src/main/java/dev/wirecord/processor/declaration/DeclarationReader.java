@@ -151,7 +151,9 @@ public final class DeclarationReader {
     private StructDeclaration declare(TypeElement element) {
         AnnotationReader struct = context.annotation(element, KafkaStruct.class);
         AnnotationReader message = context.message(element);
-        ParamDocs docs = ParamDocs.parse(context.elements().getDocComment(element));
+        ParamDocs docs = ParamDocs.parse(
+                context.elements().getDocComment(element),
+                reference -> PlainJavadoc.constant(context.elements(), element, reference));
         return new StructDeclaration(
                 element,
                 ClassName.get(element),

@@ -2,22 +2,29 @@ package dev.wirecord.processor.declaration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ParamDocsTest {
 
+    private static ParamDocs parse(String comment) {
+        Map<String, Object> constants = Map.of("#MAX", 500, "Topics#RIDES", "ri\0des");
+        return ParamDocs.parse(comment, reference -> Optional.ofNullable(constants.get(reference)));
+    }
+
     @Test
     void withoutACommentEverythingIsEmpty() {
-        ParamDocs docs = ParamDocs.parse(null);
+        ParamDocs docs = parse(null);
         assertEquals("", docs.description());
         assertEquals("", docs.param("groupId"));
     }
 
     @Test
     void aDescriptionKeepsItsLinesAndParamsAreOneEach() {
-        ParamDocs docs = ParamDocs.parse("""
+        ParamDocs docs = parse("""
                  Asks for the quota
                  of a group.
 
@@ -38,7 +45,7 @@ class ParamDocsTest {
 
     @Test
     void anAtSignInCodeBeginsNoTag() {
-        ParamDocs docs = ParamDocs.parse("""
+        ParamDocs docs = parse("""
                  Used as in
 
                  <pre>{@code
@@ -63,6 +70,25 @@ class ParamDocsTest {
                     the {@link Group}                       | the Group
                     the {@link Group#id() id of the group}  | the id of the group
                     the {@linkplain Group group}s           | the groups
+                    see {@link #rideId()}.                  | see rideId().
+                    {@link Stop#name}                       | Stop.name
+                    {@link java.util.Map.Entry}             | Map.Entry
+                    {@link java.base/java.util.List#size()} | List.size()
+                    {@link java.util}                       | java.util
+                    {@link #move(int, java.time.Instant)}   | move(int, Instant)
+                    {@link #move(int, int) the {@code x}}   | the x
+                    at most {@value #MAX}                   | at most 500
+                    on {@value Topics#RIDES}                | on "ri des"
+                    {@value Imported#MAX}                   | Imported.MAX
+                    {@summary An {@code id}.} More          | An id. More
+                    {@return the {@link #id()}}             | Returns the id().
+                    an {@index "in sync" replicas} set      | an in sync set
+                    the {@index ISR in-sync replicas}       | the ISR
+                    {@systemProperty user.dir}              | user.dir
+                    {@snippet id="a:b" : f(x ? 1 : 2);}     | f(x ? 1 : 2);
+                    {@inheritDoc} more                      | more
+                    <a href="{@docRoot}/a.html">docs</a>.   | docs.
+                    in <b>euros</b>, un<i>taxed</i>         | in euros, untaxed
                     <b>the</b> group<br>                    | the group
                     a &lt; b &amp;&amp; c &gt; d            | a < b && c > d
                     &#64;home &#123;in braces}              | @home {in braces}
@@ -71,6 +97,6 @@ class ParamDocsTest {
                     &amp;lt; stays                          | &lt; stays
                     """)
     void markupGivesWhatItShows(String javadoc, String text) {
-        assertEquals(text, ParamDocs.parse("@param x " + javadoc).param("x"));
+        assertEquals(text, parse("@param x " + javadoc).param("x"));
     }
 }
