@@ -23,6 +23,7 @@ import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
 import dev.wirecord.explorer.command.terminal.TreePrinter;
 import dev.wirecord.explorer.conversation.ExchangeSelector;
+import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.facts.NamedNumbers;
 import dev.wirecord.explorer.findings.Diagnoser;
 import dev.wirecord.explorer.findings.EvidenceCommand;
@@ -213,13 +214,17 @@ public final class ExplainCommand implements Callable<Integer> {
                 frames.learnTopicIds(one.tree());
             }
         });
-        NamedNumbers numbers = new NamedNumbers(registry);
         if (output.isJson()) {
-            printJson(given, found, names ? numbers::in : UnaryOperator.identity());
+            printJson(given, found, names ? new NamedNumbers(registry)::in : UnaryOperator.identity());
         } else {
             String form = given.form().isEmpty() ? "" : ", from " + given.form();
             for (Recognition one : found) {
-                print(one, form, one == found.get(0) ? given.notes() : List.of(), messages, numbers);
+                print(
+                        one,
+                        form,
+                        one == found.get(0) ? given.notes() : List.of(),
+                        messages,
+                        new DisplayValues(registry));
                 form = "";
             }
         }
@@ -261,7 +266,7 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private void print(
-            Recognition found, String form, List<String> notes, LongMessages messages, NamedNumbers numbers) {
+            Recognition found, String form, List<String> notes, LongMessages messages, DisplayValues values) {
         PrintWriter out = output.out();
         out.println("Read as " + found.name() + form + ".");
         notes.forEach(note -> out.println(Paint.text(output.ansi(), note, Style.fg_yellow)));
@@ -272,7 +277,7 @@ public final class ExplainCommand implements Callable<Integer> {
             }
             out.println();
             ByteGrid grid = messages.grid(found.tree());
-            MessageTree tree = numbers.in(found.tree());
+            MessageTree tree = values.in(found.tree());
             output.print(new TreePrinter(output.ansi(), tree, grid, mostRecords()).print());
         }
         out.println();

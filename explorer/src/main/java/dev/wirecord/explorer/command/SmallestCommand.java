@@ -10,7 +10,7 @@ import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.option.TargetOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.TreePrinter;
-import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.TreeJson;
 import dev.wirecord.schema.MessageSchema;
@@ -55,7 +55,7 @@ public final class SmallestCommand implements Callable<Integer> {
         if (output.isJson()) {
             output.print(TreeJson.of(tree));
         } else {
-            MessageTree named = new NamedNumbers(registry).in(tree);
+            MessageTree named = new DisplayValues(registry).in(tree);
             output.print(new TreePrinter(output.ansi(), named, ByteGrid.of(named), Integer.MAX_VALUE).print());
         }
         return ExitCodes.SOUND;

@@ -6,6 +6,7 @@ import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
+import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.facts.NamedNumbers;
 import dev.wirecord.explorer.text.VisibleText;
 import dev.wirecord.logical.LogicalType;
@@ -22,14 +23,16 @@ import java.util.stream.Stream;
 final class AnswerParts {
 
     private final NamedNumbers numbers;
+    private final DisplayValues display;
     private final String message;
 
     /** For a message of a registry. */
     AnswerParts(CodecRegistry registry, String message) {
-        this(new NamedNumbers(registry), message);
+        this(new NamedNumbers(registry), new DisplayValues(registry), message);
     }
 
-    private AnswerParts(NamedNumbers numbers, String message) {
+    private AnswerParts(NamedNumbers numbers, DisplayValues display, String message) {
+        this.display = display;
         this.numbers = numbers;
         this.message = message;
     }
@@ -66,7 +69,8 @@ final class AnswerParts {
         }
         Optional<MessageNode> nested = node.child(NodeKind.NESTED_MESSAGE);
         if (nested.isPresent()) {
-            return Part.struct(name, new AnswerParts(numbers, nested.get().name()).of(nested.get()));
+            return Part.struct(
+                    name, new AnswerParts(numbers, display, nested.get().name()).of(nested.get()));
         }
         Optional<Part> javaValue = node.schema() == null ? Optional.empty() : javaValue(name, node);
         if (javaValue.isPresent()) {
@@ -135,6 +139,9 @@ final class AnswerParts {
                     .filter(known -> known != KafkaError.NONE)
                     .map(error -> Part.error(name, number + " " + error))
                     .orElseGet(() -> Part.value(name, String.valueOf(number)));
+        }
+        if (display.isDashedUuid(message, node)) {
+            return Part.value(name, node.value().toString());
         }
         String known = numbers.nameOf(message, node).map(called -> " " + called).orElse("");
         return Part.value(name, ScalarText.of(node.value()) + known);

@@ -4,7 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.ByteGrid;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.TextRenderer;
-import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.facts.DisplayValues;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,11 +24,11 @@ public record LongPage(List<String> notes, String text) {
 
     /** The page of what was put into the form. */
     static LongPage of(CodecRegistry registry, FormMessages found) {
-        NamedNumbers numbers = new NamedNumbers(registry);
+        DisplayValues values = new DisplayValues(registry);
         List<String> notes = new ArrayList<>(found.notes());
         List<String> texts = new ArrayList<>();
         for (MessageTree message : found.messages()) {
-            MessageTree tree = numbers.in(message);
+            MessageTree tree = values.in(message);
             tree.failures().forEach(failure -> notes.add("Invalid bytes: " + failure + "."));
             String bytes = ByteGrid.of(tree, ROWS_AT_EACH_END).toText();
             texts.add(tree.title() + "\n\n" + bytes + "\n" + TextRenderer.render(tree, ELEMENTS));

@@ -6,7 +6,7 @@ import dev.wirecord.explorer.command.StandardOutput;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
 import dev.wirecord.explorer.command.terminal.TreePrinter;
-import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.storage.Report;
 import dev.wirecord.explorer.storage.Selection;
@@ -89,6 +89,7 @@ public final class StorageOptions {
             OutputOptions output,
             int atMost) {
         MessageTree tree = messages.explainer(batch.remaining()).batches(batch, topic);
-        return new TreePrinter(output.ansi(), new NamedNumbers(registry).in(tree), messages.grid(tree), atMost).print();
+        return new TreePrinter(output.ansi(), new DisplayValues(registry).in(tree), messages.grid(tree), atMost)
+                .print();
     }
 }

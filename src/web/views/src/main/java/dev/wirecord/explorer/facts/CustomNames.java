@@ -18,6 +18,12 @@ public final class CustomNames {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Returns whether a registry has a custom message with this name. */
+    public static boolean isCustom(CodecRegistry registry, String message) {
+        return registry.entries().stream()
+                .anyMatch(entry -> entry.name().equals(message) && !isKafkaClass(entry.recordName()));
+    }
+
     /** Returns whether a class belongs to the Kafka catalog, or is one of the runtime's headers. */
     public static boolean isKafkaClass(String className) {
         return className.startsWith("dev.wirecord.kafka.") || className.startsWith("dev.wirecord.frame.");

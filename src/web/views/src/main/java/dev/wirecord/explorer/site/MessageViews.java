@@ -11,7 +11,7 @@ import dev.wirecord.explain.SchemaLine;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.explain.TextRenderer;
 import dev.wirecord.explain.TreeLine;
-import dev.wirecord.explorer.facts.NamedNumbers;
+import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.schema.FieldSchema;
 import java.nio.ByteBuffer;
@@ -77,7 +77,7 @@ public final class MessageViews {
 
     private static MessageView of(
             CodecRegistry registry, String id, String heading, MessageTree tree, String schemaOf, int rowsAtEachEnd) {
-        MessageTree named = new NamedNumbers(registry).in(tree);
+        MessageTree named = new DisplayValues(registry).in(tree);
         MessageViews views = new MessageViews(id, named, rowsAtEachEnd);
         Parts parts = Parts.of(registry, named, views.lines);
         return new MessageView(

@@ -456,6 +456,25 @@
   // Where a name or path can be longer than a line in any window.
   const CRAMPED = "h1, .path, .places";
 
+  const UUID = /((?:= )?\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b[,:]?)/;
+
+  /** Keeps a UUID and its punctuation on one line, because browsers break at its dashes. */
+  function keepUuidsWhole(root) {
+    for (const value of root.querySelectorAll(".tree .value")) {
+      const parts = value.textContent.split(UUID);
+      if (parts.length > 1) {
+        value.replaceChildren(...parts.map((part, i) => (i % 2 === 0 ? part : uuid(part))));
+      }
+    }
+  }
+
+  function uuid(text) {
+    const element = document.createElement("span");
+    element.className = "identifier uuid";
+    element.textContent = text;
+    return element;
+  }
+
   /** Lets names such as CurrentLeaderEpoch or NOT_COORDINATOR wrap between their words, which CSS alone cannot. */
   function wrapNames(root) {
     (NARROW.matches ? [root] : root.querySelectorAll(CRAMPED)).forEach(addBreakPoints);
@@ -490,6 +509,7 @@
   comparison();
   const link = (root) => root.querySelectorAll(".message").forEach((section) => new Message(section));
   link(document);
+  keepUuidsWhole(document);
   // A page that embeds the explainer keeps its own text as it is.
   const wrapAllNames = () => document.querySelectorAll(".bar + main, .message").forEach(wrapNames);
   wrapAllNames();
@@ -497,6 +517,7 @@
   // Explanations that come into the page later.
   document.addEventListener("explained", (event) => {
     link(event.target);
+    keepUuidsWhole(event.target);
     wrapNames(event.target);
   });
 })();

@@ -5,10 +5,15 @@ import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Parses fields in a message's text: a name, a separator and a value. */
 final class FieldText {
+
+    private static final int DASHED_UUID_LENGTH = 36;
 
     private FieldText() {}
 
@@ -31,6 +36,12 @@ final class FieldText {
     static Object value(ScalarType type, String word) {
         if (word.isEmpty()) {
             throw new IllegalArgumentException("the value is empty");
+        }
+        if (type == ScalarType.UUID && word.length() == DASHED_UUID_LENGTH) {
+            ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(word.replace("-", "")));
+            if (bytes.remaining() == 2 * Long.BYTES) {
+                return new UUID(bytes.getLong(), bytes.getLong());
+            }
         }
         return DefaultValues.parse(type, word);
     }
