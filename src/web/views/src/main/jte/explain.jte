@@ -12,7 +12,7 @@
 @if(!live)
 <p class="lead">Paste messages as hex, a dump, a literal or a log line, and see what each byte is. The bytes stay in your browser.</p>
 @if(custom)
-<p>A record key or value starts with a two-byte version. Enter that number as the version, and paste the remaining bytes as the body.</p>
+<p>Paste a record key or value with its two-byte version prefix, and its message is detected.</p>
 @endif
 <noscript><p class="failure">This page needs JavaScript, which is disabled. <code>wirecord serve</code> serves the same page without JavaScript, and <code>wirecord explain</code> explains bytes in a terminal.</p></noscript>
 @elseif(page.views().isEmpty())
@@ -37,8 +37,8 @@ ${page.input()}</textarea>
 <div>
 <label for="message">Message</label>
 <select id="message" name="message">
+<option value="" selected="${page.message().isEmpty()}">Detect automatically</option>
 @if(!custom || !page.requests().isEmpty())
-<option value="" selected="${page.message().isEmpty()}">Request, detected from header</option>
 <optgroup label="Requests">
 @for(var name : page.requests())
 <option selected="${name.equals(page.message())}">${name}</option>

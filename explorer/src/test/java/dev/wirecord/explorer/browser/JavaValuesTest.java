@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,19 @@ class JavaValuesTest {
     @Test
     void valuesAreShownAsOnTheJvm() {
         assertShows(frame, frame, "= 2026-03-01T13:00:00.250+01:00[Europe/Paris]<");
+    }
+
+    @Test
+    void aPastedRecordValueIsDetected() {
+        browser.script(
+                "document.getElementById('input').value = arguments[0]",
+                HexFormat.of().formatHex(Market.stored("EVERYTHING")));
+        browser.element("#ask button").click();
+        browser.await(() -> !browser.elements("#explained .tree").isEmpty());
+
+        assertEquals("Read as a version-prefixed Everything v0, from hex.", browser.text("#explained [role=status]"));
+        assertEquals("version", browser.text("#explained [data-bytes='0-2'] b"));
+        assertEquals("= " + new UUID(0, 1), browser.text("#explained .uuid"));
     }
 
     @Test

@@ -91,6 +91,7 @@ class ValidSamplesTest {
     void codecsAcceptTheExamplesOfPages(String message, int version, String decimal) {
         ByteBuffer body = example(message + "-v" + version + ".html", "message");
 
+        assertEquals(version, body.getShort());
         assertContains(
                 Market.REGISTRY.codec(message).at(version).decode(body).toString(),
                 decimal + "=19.99",

@@ -8,6 +8,7 @@ import dev.wirecord.explorer.input.detect.CutRequest;
 import dev.wirecord.explorer.input.detect.ResponseFinder;
 import dev.wirecord.explorer.input.detect.ResponseMatcher;
 import dev.wirecord.explorer.input.detect.ResponseType;
+import dev.wirecord.explorer.input.detect.ValueFinder;
 import dev.wirecord.explorer.older.OlderKafka;
 import dev.wirecord.io.BigEndian;
 import java.nio.ByteBuffer;
@@ -50,6 +51,9 @@ public final class MessageSequence implements Iterator<Recognition> {
     private final Map<Integer, ResponseMatcher> matchers = new HashMap<>();
     private final ResponseFinder responses;
 
+    /** Whether the input is plain bytes, and not the packets or log lines of a connection. */
+    private final boolean isPlain;
+
     /** Explains what was given by the messages of a registry. */
     public MessageSequence(CodecRegistry registry, Explainers explainers, GivenBytes given) {
         this.registry = registry;
@@ -59,6 +63,7 @@ public final class MessageSequence implements Iterator<Recognition> {
         for (Piece piece : given.pieces()) {
             isSaid |= piece.speaker() != Speaker.UNKNOWN;
         }
+        this.isPlain = !isSaid;
         if (!isSaid) {
             channels.add(ByteChannel.of(given.bytes()));
             return;
@@ -108,9 +113,26 @@ public final class MessageSequence implements Iterator<Recognition> {
             channel.skip(frame.length);
             return new Recognition("a request frame", request, older.isPresent() ? List.of(OLDER) : List.of());
         }
-        return matcher.withoutSizePrefix(channel)
+        byte[] all = channel.position() == 0 && isPlain ? channel.rest() : null;
+        Recognition found = matcher.withoutSizePrefix(channel)
                 .or(() -> unmatched(channel, frame, matcher))
                 .orElseGet(() -> unframed(channel, matcher, request));
+        return all == null ? found : orRecordValue(found, channel, all);
+    }
+
+    /** Reads the whole input as a record key or value, unless it has been identified as one valid frame. */
+    private Recognition orRecordValue(Recognition asFrame, ByteChannel channel, byte[] all) {
+        boolean isWhole = channel.isOver();
+        if (isWhole && asFrame.isSound() && !asFrame.isGuess()) {
+            return asFrame;
+        }
+        ValueFinder values = new ValueFinder(registry, explainers.of(registry, all.length), all);
+        Optional<Recognition> valid = values.valid();
+        if (valid.isPresent()) {
+            channel.goTo(all.length);
+            return valid.get();
+        }
+        return isWhole ? values.invalid(asFrame) : asFrame;
     }
 
     /** Identifies a frame that is not a valid request and has no pending correlation id. */

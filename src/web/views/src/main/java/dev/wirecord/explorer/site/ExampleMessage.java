@@ -76,6 +76,14 @@ final class ExampleMessage {
         return new ExampleMessage(registry, message, version, null).write();
     }
 
+    /** Returns a body after its int16 version prefix. */
+    static byte[] withVersion(int version, byte[] body) {
+        return ByteBuffer.allocate(Short.BYTES + body.length)
+                .putShort((short) version)
+                .put(body)
+                .array();
+    }
+
     private byte[] write() {
         return ValueWriter.write(message, version, struct(message.body(), 0));
     }
@@ -221,11 +229,7 @@ final class ExampleMessage {
         try {
             MessageSchema carried = registry.codec(name).schema();
             int highest = carried.versions().highest();
-            byte[] body = body(registry, carried, highest);
-            return ByteBuffer.allocate(Short.BYTES + body.length)
-                    .putShort((short) highest)
-                    .put(body)
-                    .array();
+            return withVersion(highest, body(registry, carried, highest));
         } catch (UnknownApiException e) {
             return utf8(name);
         }

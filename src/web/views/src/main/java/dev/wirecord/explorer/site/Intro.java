@@ -34,6 +34,8 @@ final class Intro {
         sentences.add(lengths());
         if (subject.isApi()) {
             sentences.add("Sizes include the int32 size prefix.");
+        } else if (any(node -> node.kind() == NodeKind.FRAME)) {
+            sentences.add("Sizes include the int16 version prefix.");
         }
         return sentences;
     }

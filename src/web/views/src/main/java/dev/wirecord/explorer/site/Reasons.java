@@ -5,6 +5,7 @@ import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.Enumerations;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Reasons {
                             + node.failure().reason() + ".");
         }
         switch (node.kind()) {
-            case FRAME -> reasons.add("A connection carries a sequence of frames, each prefixed with its size.");
+            case FRAME -> reasons.add(frame());
             case HEADER -> header(node, reasons);
             case BODY -> body(reasons);
             case STRUCT -> reasons.add(struct(node));
@@ -66,6 +67,13 @@ final class Reasons {
         history(node, reasons);
         reasons.removeIf(String::isEmpty);
         return reasons;
+    }
+
+    /** A data message has no size prefix; its framing is the version prefix. */
+    private String frame() {
+        return schema != null && schema.type() == MessageType.DATA
+                ? "The serde writes the version before the body, so that a consumer knows which fields follow."
+                : "A connection carries a sequence of frames, each prefixed with its size.";
     }
 
     private void header(MessageNode node, List<String> reasons) {

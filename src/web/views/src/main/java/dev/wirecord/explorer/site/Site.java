@@ -111,9 +111,7 @@ public final class Site {
         ExplainPage blank = ExplainPage.blank(
                 subjects().flatMap(subject -> subject.messages().stream()).toList());
         // Without APIs there are no frames, which the form expects by default.
-        return custom && apis.isEmpty() && !others.isEmpty()
-                ? blank.with("", others.get(0).name(), "", false)
-                : blank;
+        return custom && apis.isEmpty() ? blank.with("", "", "", false) : blank;
     }
 
     /** The subjects of pages: APIs by key, then other messages by name. */

@@ -6,7 +6,10 @@ import dev.wirecord.explain.ApiFacts.Fact;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.input.detect.PrefixedTree;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +74,8 @@ final class VersionPages {
 
     private VersionPage message(Subject subject, int version) {
         MessageSchema schema = subject.first();
-        MessageTree smallest = explainer.body(schema, version, SmallestMessage.body(schema, version));
-        MessageTree example = explainer.body(schema, version, ExampleMessage.body(registry, schema, version));
+        MessageTree smallest = explain(schema, version, SmallestMessage.body(schema, version));
+        MessageTree example = explain(schema, version, ExampleMessage.body(registry, schema, version));
         return page(
                 subject,
                 version,
@@ -80,6 +83,17 @@ final class VersionPages {
                 facts(schema, version, smallest.root().size()),
                 List.of(example("message", "Message", example)),
                 List.of(smallest("message", "Smallest message", smallest)));
+    }
+
+    private MessageTree explain(MessageSchema schema, int version, byte[] body) {
+        return isRecordValue(schema)
+                ? PrefixedTree.of(explainer, schema, ExampleMessage.withVersion(version, body))
+                : explainer.body(schema, version, body);
+    }
+
+    /** Returns whether the message is one that the serde writes, with a version prefix. */
+    private boolean isRecordValue(MessageSchema schema) {
+        return schema.type() == MessageType.DATA && CustomNames.isCustom(registry, schema.name());
     }
 
     private static VersionPage page(
@@ -105,13 +119,16 @@ final class VersionPages {
                 .toList();
     }
 
-    private static List<Fact> facts(MessageSchema schema, int version, int size) {
+    private List<Fact> facts(MessageSchema schema, int version, int size) {
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("Kind", schema.type().kafkaName()));
         if (schema.apiKey() != MessageSchema.NO_API_KEY) {
             facts.add(new Fact("Type id", String.valueOf(schema.apiKey())));
         }
         facts.add(new Fact("Encoded at", "v" + version));
+        if (isRecordValue(schema)) {
+            facts.add(new Fact("Version prefix", "int16, written by the serde"));
+        }
         facts.add(new Fact("Flexible versions", schema.flexible().toString()));
         facts.add(new Fact("Versions", schema.versions().toString()));
         facts.add(new Fact("Smallest size", Sizes.bytes(size)));

@@ -134,9 +134,9 @@ public final class ByteChannel {
         return position;
     }
 
-    /** Goes to a place where the channel was before. */
-    public void goTo(int earlier) {
-        position = earlier;
+    /** Moves to a position. */
+    public void goTo(int target) {
+        position = target;
         current = 0;
     }
 

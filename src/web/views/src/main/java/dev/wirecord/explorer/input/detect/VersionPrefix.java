@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input.detect;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.MessageSequence;
@@ -17,6 +18,8 @@ import java.util.function.BiFunction;
 
 /** Detects the int16 version that precedes a data message wherever it is stored, as in the consumer protocol. */
 public final class VersionPrefix {
+
+    static final String NEWLINE_IGNORED = "The newline after the value is ignored.";
 
     private VersionPrefix() {}
 
@@ -67,13 +70,16 @@ public final class VersionPrefix {
             MessageTree line =
                     explainer.body(schema, version, Arrays.copyOfRange(bytes, Short.BYTES, bytes.length - 1));
             if (line.isSound()) {
-                return body(line, List.of(advice, "The newline after the value is ignored."));
+                return body(line, List.of(advice, NEWLINE_IGNORED));
             }
         }
         return body(tree, List.of(advice));
     }
 
-    /** Explains bytes as a message that the user chose on a page, and checks them like {@link #check}. */
+    /**
+     * Explains bytes as a message that the user chose on a page. A custom data message is shown with its version prefix if
+     * it fits better that way; other messages are checked like {@link #check}.
+     */
     public static Recognition explain(
             ChosenMessage chosen,
             byte[] bytes,
@@ -81,6 +87,17 @@ public final class VersionPrefix {
             CodecRegistry registry,
             MessageSequence.Explainers explainers) {
         MessageTree tree = chosen.explain(bytes, isFrame, registry, explainers);
+        MessageSchema schema = tree.schema();
+        if (!tree.isSound()
+                && schema != null
+                && schema.type() == MessageType.DATA
+                && CustomNames.isCustom(registry, schema.name())
+                && PrefixedTree.hasPrefix(schema.versions(), bytes)) {
+            Recognition value = ValueFinder.explain(schema, bytes, explainers.of(registry, bytes.length));
+            if (ValueFinder.progress(value.tree()) > ValueFinder.progress(tree)) {
+                return value;
+            }
+        }
         return check(
                 tree,
                 bytes,

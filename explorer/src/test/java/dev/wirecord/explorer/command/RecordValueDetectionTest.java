@@ -1,0 +1,137 @@
+package dev.wirecord.explorer.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.explain.Explainer;
+import dev.wirecord.explorer.input.ChosenMessage;
+import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.explorer.input.detect.VersionPrefix;
+import dev.wirecord.explorer.site.Site;
+import dev.wirecord.schema.MessageType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks record keys and values that are given without the name of their message. */
+class RecordValueDetectionTest {
+
+    private static final String RIDE = "0001 e89be89b454546778899aabbccddeeff 00";
+
+    @TempDir
+    private Path schemas;
+
+    @BeforeEach
+    void writeSchemas() throws IOException {
+        schema("Ride", "1", "0+", "uuid");
+        schema("Name", "0", "none", "string");
+    }
+
+    private void schema(String name, String versions, String flexible, String type) throws IOException {
+        Files.writeString(schemas.resolve(name + ".json"), """
+                {"type": "data", "name": "%s", "validVersions": "%s", "flexibleVersions": "%s",
+                 "fields": [{"name": "Id", "type": "%s", "versions": "0+"}]}
+                """.formatted(name, versions, flexible, type));
+    }
+
+    private Run run(String command, String input) {
+        return Run.of(command, "--schemas", schemas.toString(), input);
+    }
+
+    private static void assertStartsWith(Run run, String... lines) {
+        assertEquals(List.of(lines), run.out().lines().limit(lines.length).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RIDE, RIDE + "0a", "AAHom+ibRUVGd4iZqrvM3e7/AA=="})
+    void aValueIsShownWithItsPrefix(String input) {
+        JsonNode tree = Run.of("explain", "--json", "--schemas", schemas.toString(), input)
+                .expect(0)
+                .json()
+                .at("/messages/0/tree");
+
+        assertEquals("Ride", tree.path("name").asText());
+        assertEquals(1, tree.at("/children/0/value").asInt());
+        assertEquals(2, tree.at("/children/1/children/0/offset").asInt());
+        assertEquals(
+                "6Jvom0VFRneImaq7zN3u_w",
+                run("decode", input).expect(0).json().path("id").asText());
+    }
+
+    @Test
+    void aValueThatLooksLikeAFrameIsNotGuessedAsAResponse() {
+        assertStartsWith(
+                run("explain", "0000 0006 616263646566").expect(0), "Read as a version-prefixed Name v0, from hex.");
+    }
+
+    @Test
+    void aValidRequestIsNotAValue() {
+        assertStartsWith(
+                run("explain", "0000000e 0012 0000 00000007 0004 74657374").expect(0),
+                "Read as a request frame, from hex.");
+    }
+
+    @Test
+    void severalMessagesAreAGuess() throws IOException {
+        schema("Trip", "1", "0+", "uuid");
+
+        assertStartsWith(
+                run("explain", RIDE).expect(1),
+                "Read as a version-prefixed Ride v1, from hex.",
+                "This is a guess. The bytes are valid for Ride, Trip.",
+                "Select the message with --prefixed --api NAME.");
+    }
+
+    @Test
+    void aTruncatedValueIsShownUpToItsError() {
+        Run run = run("explain", "0001 e89be89b45454677").expect(1);
+
+        assertStartsWith(
+                run,
+                "Read as a version-prefixed Ride v1, from hex.",
+                "This is a guess. The bytes are neither a request nor valid for any custom message.");
+        assertTrue(run.out().contains("Invalid bytes: id, byte 0x0002: "), run.out());
+    }
+
+    @Test
+    void withoutItsSchemaAValueGetsAHint() {
+        String out = Run.of("explain", RIDE).expect(1).out();
+
+        assertTrue(
+                out.contains("This may be a record key or value with the version prefix 1, but no custom message"),
+                out);
+    }
+
+    @Test
+    void aChosenMessageIsShownWithItsPrefixEvenIfItIsTruncated() {
+        byte[] sale = Market.stored("SALE_AT_TABLE");
+
+        Recognition found = VersionPrefix.explain(
+                new ChosenMessage("Sale", MessageType.DATA, "0"),
+                Arrays.copyOf(sale, sale.length - 1),
+                false,
+                Market.REGISTRY,
+                (registry, size) -> new Explainer(registry));
+
+        assertEquals("a version-prefixed Sale v1", found.name());
+        assertEquals(sale.length - 1, found.tree().failure().offset());
+    }
+
+    @Test
+    void onlyThePagesOfCustomDataMessagesHaveThePrefix() {
+        Site site = new Site(Market.REGISTRY, false);
+
+        assertTrue(site.page("Sale.html").orElseThrow().contains("Sizes include the int16 version prefix."));
+        assertFalse(site.page("Quote.html").orElseThrow().contains("version prefix"));
+        assertFalse(site.page("TopicRecord.html").orElseThrow().contains("version prefix"));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.wirecord.explorer.input.detect;
+
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explain.Explainer;
+import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Infers the custom message of a record key or value, by finding the schemas that decode it after its version prefix. */
+public final class ValueFinder {
+
+    private static final int MAX_NAMED = 5;
+
+    private final byte[] bytes;
+    private final List<String> valid = new ArrayList<>();
+
+    /** The first of the messages that the bytes fit furthest. */
+    private @Nullable Recognition best;
+
+    /** Tries the bytes as each custom data message of the registry. */
+    public ValueFinder(CodecRegistry registry, Explainer explainer, byte[] bytes) {
+        this.bytes = bytes;
+        for (CodecEntry entry : registry.entries()) {
+            if (entry.type() == MessageType.DATA
+                    && !CustomNames.isKafkaClass(entry.recordName())
+                    && PrefixedTree.hasPrefix(entry.versions(), bytes)) {
+                Recognition found = explain(registry.codec(entry.name()).schema(), bytes, explainer);
+                if (found.isSound()) {
+                    valid.add(entry.name());
+                }
+                if (best == null || progress(found.tree()) > progress(best.tree())) {
+                    best = found;
+                }
+            }
+        }
+    }
+
+    /** Returns the message that the bytes are valid for; a guess if there are several. */
+    public Optional<Recognition> valid() {
+        if (best == null || valid.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = String.join(", ", valid.subList(0, Math.min(valid.size(), MAX_NAMED)))
+                + (valid.size() > MAX_NAMED ? " and others" : "");
+        return Optional.of(valid.size() == 1 ? best : guess(best, "The bytes are valid for " + names + "."));
+    }
+
+    /**
+     * Explains bytes that are valid for no message as the one that they fit furthest, unless they look like a request.
+     *
+     * @param asFrame the explanation of the bytes as a frame
+     */
+    public Recognition invalid(Recognition asFrame) {
+        if (!mayBeValue(asFrame, bytes)) {
+            return asFrame;
+        }
+        return best != null
+                ? guess(best, "The bytes are neither a request nor valid for any custom message.")
+                : asFrame.advised("This may be a record key or value with the version prefix " + bytes[1]
+                        + ", but no custom message has that version. Load its message with --class-path or --schemas.");
+    }
+
+    /** Explains a key or value of a known message. A newline may follow it, as kcat appends one. */
+    static Recognition explain(MessageSchema schema, byte[] bytes, Explainer explainer) {
+        MessageTree tree = PrefixedTree.of(explainer, schema, bytes);
+        String name = "a version-prefixed " + schema.name() + " v" + tree.version();
+        if (!tree.isSound() && bytes.length > Short.BYTES && bytes[bytes.length - 1] == '\n') {
+            MessageTree line = PrefixedTree.of(explainer, schema, Arrays.copyOf(bytes, bytes.length - 1));
+            if (line.isSound()) {
+                return new Recognition(name, line, List.of(VersionPrefix.NEWLINE_IGNORED));
+            }
+        }
+        return new Recognition(name, tree, List.of());
+    }
+
+    /** Returns how far the bytes are valid. */
+    static int progress(MessageTree tree) {
+        return tree.isSound() ? Integer.MAX_VALUE : tree.failure().offset();
+    }
+
+    /** Returns whether the bytes have a plausible version prefix, and neither the size prefix nor the header of a request. */
+    private static boolean mayBeValue(Recognition asFrame, byte[] bytes) {
+        return bytes.length >= 2 * Integer.BYTES
+                && bytes[0] == 0
+                && bytes[1] >= 0
+                && !ResponseType.hasCorrectSize(bytes)
+                && asFrame.tree() != null
+                && asFrame.tree().schema() == null;
+    }
+
+    private static Recognition guess(Recognition found, String reason) {
+        List<String> advice = List.of("This is a guess. " + reason, "Select the message with --prefixed --api NAME.");
+        return new Recognition(found.name(), found.tree(), advice, true);
+    }
+}
