@@ -48,6 +48,19 @@ class LayoutTest {
         }
     }
 
+    @Test
+    void guidesSpanRowsOfSeveralLines() {
+        browser.open(TestSite.folder(), "AddOffsetsToTxn-v4.html");
+        resize(1280);
+
+        assertEquals(List.of(), browser.script("""
+                const height = (element) => element.getBoundingClientRect().height;
+                return [...document.querySelectorAll("[role=treeitem]:not([aria-level='1'])")]
+                  .filter((row) => Math.abs(height(row) - height(row.querySelector(".name i"))) > 0.5)
+                  .map((row) => row.textContent);
+                """));
+    }
+
     /** Produce has one of the deepest trees, and DescribeShareGroupOffsets the longest type name. */
     @ParameterizedTest
     @ValueSource(

@@ -11,6 +11,7 @@ import dev.wirecord.explorer.site.Site;
 import dev.wirecord.frame.Frames;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,24 @@ class ValidSamplesTest {
                         .body()
                         .toString(),
                 "price=19.99");
+    }
+
+    @Test
+    void pagesDimTheWireParts() {
+        String page = SITE.page("Sale.html").orElseThrow();
+
+        List<String> bold = Pattern.compile("role=\"treeitem\"[^>]* class=\"([^\"]*)\".*?<b>(.*?)</b>")
+                .matcher(page.substring(0, page.indexOf("id=\"smallest-message\"")))
+                .results()
+                .filter(row -> !row.group(1).contains("wire"))
+                .map(row -> row.group(2))
+                .toList();
+
+        assertEquals(
+                List.of(
+                        "Sale", "Sale", "Total", "At", "Items", "[0]", "Payment", "Card", "Token", "Status", "Limit",
+                        "Table"),
+                bold);
     }
 
     @Test

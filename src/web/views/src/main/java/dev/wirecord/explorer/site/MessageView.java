@@ -92,7 +92,7 @@ public record MessageView(
      *
      * @param part which of the message's parts says why it is there
      * @param level how deep it is in the tree, from 1
-     * @param section the class of the section that it is in
+     * @param section the class of the section that it is in, and {@code wire} if the row is only encoding
      * @param field the key of its field; empty when it has none
      * @param offset where its bytes begin
      * @param end where they end

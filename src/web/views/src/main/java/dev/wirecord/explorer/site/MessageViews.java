@@ -187,12 +187,16 @@ public final class MessageViews {
 
     private List<MessageView.TreeRow> tree(Parts parts) {
         List<MessageView.TreeRow> rows = new ArrayList<>();
+        List<MessageNode> ancestors = new ArrayList<>();
         for (TreeLine line : lines) {
             MessageNode node = line.node();
+            ancestors.subList(level(line) - 1, ancestors.size()).clear();
+            boolean isDimmed = !ancestors.isEmpty() && isWirePart(node, ancestors.get(ancestors.size() - 1));
+            ancestors.add(node);
             rows.add(new MessageView.TreeRow(
                     parts.of(line),
                     level(line),
-                    section(line),
+                    isDimmed ? (section(line) + " wire").strip() : section(line),
                     key(node.schema()),
                     start(line),
                     end(line),
@@ -205,6 +209,15 @@ public final class MessageViews {
                     node.failure() != null));
         }
         return rows;
+    }
+
+    /** Returns whether a node is only encoding: framing, tags, or a part of a value that its parent's row shows. */
+    private static boolean isWirePart(MessageNode node, MessageNode parent) {
+        return node.failure() == null
+                && switch (node.kind()) {
+                    case FRAME, SIZE, TAG, TAG_SECTION, TAGGED_FIELD -> true;
+                    default -> parent.readableValue().isPresent();
+                };
     }
 
     /** The value in words; of keys and values of records, whose note is the text that they are, the text comes first. */
