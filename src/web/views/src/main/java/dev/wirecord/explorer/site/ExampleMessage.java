@@ -139,7 +139,7 @@ final class ExampleMessage {
             return array(struct, field, array.element());
         }
         List<String> values = ExampleValues.of(struct.name(), field, (ScalarType) field.type());
-        return scalar(field, (ScalarType) field.type(), values.get(element % values.size()), element);
+        return scalar(struct, field, (ScalarType) field.type(), values.get(element % values.size()), element);
     }
 
     /** What stands for a value that there is none of. */
@@ -163,7 +163,7 @@ final class ExampleMessage {
             return elements;
         }
         for (String value : ExampleValues.of(struct.name(), field, (ScalarType) type)) {
-            Object element = scalar(field, (ScalarType) type, value, elements.size());
+            Object element = scalar(struct, field, (ScalarType) type, value, elements.size());
             if (element != null) {
                 elements.add(element);
             }
@@ -188,14 +188,14 @@ final class ExampleMessage {
                 .orElse(1);
     }
 
-    private @Nullable Object scalar(FieldSchema field, ScalarType type, String text, int element) {
+    private @Nullable Object scalar(StructSchema struct, FieldSchema field, ScalarType type, String text, int element) {
         if (text.equals(NULL)) {
             return null;
         }
         return switch (type) {
             case RECORDS -> records();
             case BYTES -> bytes(text);
-            case UUID -> id(field, element);
+            case UUID -> id(struct, field, element);
             case INT8, INT16, INT32 -> DefaultValues.parse(type, number(field, type, text));
             case BOOL, UINT16, UINT32, INT64, FLOAT64, STRING -> DefaultValues.parse(type, text);
         };
@@ -215,8 +215,9 @@ final class ExampleMessage {
                         .orElse(text);
     }
 
-    private static UUID id(FieldSchema field, int element) {
-        String name = ExampleValues.capitalized(field.name()) + element;
+    private static UUID id(StructSchema struct, FieldSchema field, int element) {
+        // The field of every optional and map entry is named Value.
+        String name = ExampleValues.capitalized(field.name().equals("Value") ? struct.name() : field.name()) + element;
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
