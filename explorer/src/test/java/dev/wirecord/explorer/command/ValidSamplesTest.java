@@ -140,6 +140,7 @@ class ValidSamplesTest {
                 page,
                 "<p class=\"lead javadoc\">A sale at the till, if total &lt; 1000. Never a &lt;script&gt;.</p>",
                 "<span class=\"value\">= 19.99</span>");
+        assertContains(SITE.page("Everything.html").orElseThrow(), ">Keyed by id(), with 12, 12 or 12 stops.</p>");
         assertFalse(SITE.page("Heartbeat.html").orElseThrow().contains("javadoc"));
     }
 }
