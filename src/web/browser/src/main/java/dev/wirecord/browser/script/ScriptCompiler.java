@@ -90,6 +90,7 @@ public final class ScriptCompiler {
         if (!problems.isEmpty()) {
             throw new IllegalStateException(String.join("\n", problems));
         }
-        return Files.readString(folder.resolve("explainer.js"));
+        // TeaVM wraps minified code only where no white space is needed, and the line breaks cost 2 KB after gzip.
+        return Files.readString(folder.resolve("explainer.js")).replace("\n", "");
     }
 }
