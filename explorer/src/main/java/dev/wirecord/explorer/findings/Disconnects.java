@@ -115,7 +115,7 @@ final class Disconnects {
         for (Tally tally : malformed.byKey().values()) {
             findings.add(new Finding(
                     Finding.Kind.MALFORMED_MESSAGE,
-                    "Request or response is malformed at " + tally.where() + ": " + tally.requests() + ".",
+                    "Malformed request or response at " + tally.where() + ": " + tally.requests() + ".",
                     "The decoded messages show the invalid field.",
                     tally,
                     Evidence.of(tally).trees()));
@@ -125,7 +125,7 @@ final class Disconnects {
     private static Finding closed(Finding.Kind kind, Tally tally, String detail, String advice) {
         return new Finding(
                 kind,
-                tally.where() + " closed the connection on " + tally.requests() + detail + ".",
+                "Connection closed by " + tally.where() + " on " + tally.requests() + detail + ".",
                 advice,
                 tally,
                 Evidence.of(tally).errors());

@@ -64,8 +64,8 @@ final class FailedConnections {
                 .filter(referral -> referral.isRequested == isRequested)
                 .forEach(referral -> tally.addContext(referral.lookups));
 
-        String message = tally.where() + (key.isRefused() ? " refused " : " did not reply to ")
-                + Phrases.count(tally.count(), "connection attempt") + " from " + tally.who() + "."
+        String message = (key.isRefused() ? "Connection refused by " : "Connection timeout at ")
+                + tally.where() + ": " + Phrases.count(tally.count(), "attempt") + " from " + tally.who() + "."
                 + identity(key, tally, brokers, known != null);
         if (known != null) {
             tally.brokers().forEach(broker -> tally.addBroker(new BrokerName(broker.address(), known.nodeId())));

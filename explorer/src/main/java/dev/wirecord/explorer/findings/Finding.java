@@ -4,7 +4,7 @@ package dev.wirecord.explorer.findings;
  * One incident in the traffic. Names in its sentences are escaped.
  *
  * @param kind the category, which also ranks it
- * @param message what happened, to whom, where and how often
+ * @param message the problem first, then to whom it happened, where and how often
  * @param advice the likely cause, or what to check
  * @param tally the occurrences
  * @param evidence the filters that list them

@@ -78,7 +78,7 @@ final class PollTimeouts {
         timeouts.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.POLL_TIMEOUT,
-                        tally.who()
+                        (key.hasReason() ? "Poll timeout: " : "Probable poll timeout: ") + tally.who()
                                 + (key.hasReason() ? " exceeded max.poll.interval.ms and left" : " left and rejoined")
                                 + " group " + NameText.of(key.group()) + " at " + tally.where() + ", "
                                 + Phrases.count(tally.count(), "time") + ".",

@@ -152,7 +152,7 @@ final class ResponseErrors {
             tally.addError(error);
             findings.add(new Finding(
                     ErrorPolicy.kind(error),
-                    tally.where() + " returned " + error.name() + " to " + tally.requests() + ".",
+                    error.name() + " returned by " + tally.where() + " to " + tally.requests() + ".",
                     error.meaning() + (ErrorPolicy.of(error) != ErrorPolicy.FAILURE ? NO_RECOVERY : ""),
                     tally,
                     Evidence.of(tally).errors()));

@@ -107,12 +107,18 @@ final class SecurityFailures {
         if (details.errors().contains(KafkaError.SASL_AUTHENTICATION_FAILED)
                 || (exchange.exchange().isToken() && Disconnects.isByBroker(details))) {
             return new Failure(
-                    Finding.Kind.AUTHENTICATION_FAILED,
-                    broker,
-                    "failed SASL authentication with",
-                    "Check the client's credentials.");
+                    Finding.Kind.AUTHENTICATION_FAILED, broker, "was rejected by", "Check the client's credentials.");
         }
         return null;
+    }
+
+    private static String problem(Finding.Kind kind) {
+        return switch (kind) {
+            case TLS_MISMATCH -> "TLS mismatch";
+            case TLS_ALERT -> "TLS alert";
+            case SASL_MISMATCH -> "SASL mismatch";
+            default -> "Authentication failed";
+        };
     }
 
     void report(List<Finding> findings) {
@@ -127,8 +133,8 @@ final class SecurityFailures {
         failures.byKey()
                 .forEach((failure, tally) -> findings.add(new Finding(
                         failure.kind(),
-                        tally.who() + " " + failure.action() + " " + tally.where() + ", on "
-                                + Phrases.count(tally.count(), "connection") + ".",
+                        problem(failure.kind()) + ": " + tally.who() + " " + failure.action() + " " + tally.where()
+                                + ", on " + Phrases.count(tally.count(), "connection") + ".",
                         failure.advice(),
                         tally,
                         Evidence.of(tally).errors())));

@@ -114,7 +114,8 @@ final class UncontactedBrokers {
 
     private static Finding finding(Endpoint broker, Tally lookups) {
         String roles = Role.describe(lookups);
-        String message = lookups.who() + " never contacted " + broker.name().text() + ", which "
+        String message = "Broker not contacted: " + lookups.who() + " never connected to "
+                + broker.name().text() + ", which "
                 + Phrases.count(lookups.count(), "response") + " advertised"
                 + (roles.isEmpty() ? "." : " as " + roles + ".");
         Evidence evidence =

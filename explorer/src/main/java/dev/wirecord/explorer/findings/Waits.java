@@ -138,14 +138,14 @@ final class Waits {
         stuck.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.NO_RESPONSE,
-                        tally.where() + " did not respond to " + tally.requests() + longest(tally),
+                        "No response from " + tally.where() + " to " + tally.requests() + longest(tally),
                         advice(key, tally),
                         tally,
                         Evidence.of(tally).errors())));
         slow.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.SLOW_RESPONSE,
-                        tally.where() + " responded slowly to " + tally.requests() + longest(tally),
+                        "Slow response from " + tally.where() + " to " + tally.requests() + longest(tally),
                         advice(key, tally),
                         tally,
                         Evidence.of(tally).anyOf("--min-latency", List.of(Long.toString(SLOW.toMillis()))))));
@@ -153,7 +153,7 @@ final class Waits {
                 .byKey()
                 .forEach((client, tally) -> findings.add(new Finding(
                         Finding.Kind.THROTTLED,
-                        tally.where() + " throttled " + tally.requests() + ", for up to "
+                        "Throttled by " + tally.where() + ": " + tally.requests() + ", for up to "
                                 + Phrases.duration(tally.maxWait()) + ".",
                         "The client exceeds a quota; see ThrottleTimeMs in the responses.",
                         tally,

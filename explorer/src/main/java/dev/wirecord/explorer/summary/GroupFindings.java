@@ -113,7 +113,7 @@ final class GroupFindings {
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         Finding.Kind.MEMBER_EVICTED,
-                        "Group " + NameText.of(group.id()) + " rebalanced without "
+                        "Member evicted: group " + NameText.of(group.id()) + " rebalanced without "
                                 + Phrases.count(tally.count(), "member") + " that neither left nor rejoined: "
                                 + tally.who() + ".",
                         "The session or rebalance timeout expired: check whether the consumer crashed, paused or lost its network.",
@@ -185,7 +185,8 @@ final class GroupFindings {
         });
         return new Finding(
                 Finding.Kind.REBALANCE_LOOP,
-                "Group " + NameText.of(group) + " rebalanced " + Phrases.count(tally.count(), "time") + " in "
+                "Rebalance loop: group " + NameText.of(group) + " rebalanced " + Phrases.count(tally.count(), "time")
+                        + " in "
                         + Phrases.duration(Duration.between(tally.start(), tally.end()))
                         + (tally.clients().isEmpty() ? "." : ", triggered repeatedly by " + tally.who() + "."),
                 "Unless this is a rolling restart, check the triggers under Rebalances.",

@@ -62,10 +62,9 @@ class FindingsPageTest {
         browser.preferColours(scheme);
         browser.open(directory, "index.html");
         String finding = browser.text("h1 + .findings li");
+        assertTrue(finding.strip().startsWith("MESSAGE_TOO_LARGE returned by "), finding);
         assertTrue(
-                finding.contains(
-                        "MESSAGE_TOO_LARGE to 1 Produce request from \"<b>shop</b>\" at 127.0.0.1 for topic images"),
-                finding);
+                finding.contains(" to 1 Produce request from \"<b>shop</b>\" at 127.0.0.1 for topic images"), finding);
         assertEquals(List.of(), Contrast.tooFaint(browser));
         assertEquals(0, Geometry.horizontalOverflow(browser));
 

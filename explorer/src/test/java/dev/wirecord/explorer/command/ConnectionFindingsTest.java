@@ -49,7 +49,7 @@ class ConnectionFindingsTest {
         capture.findings()
                 .assertFirst(
                         "BROKER_UNREACHABLE",
-                        "192.0.2.3:9092 refused 1 connection attempt from \"shop\"",
+                        "Connection refused by 192.0.2.3:9092: 1 attempt from \"shop\"",
                         "kafka-2:9092 (node 2)");
     }
 
@@ -68,7 +68,7 @@ class ConnectionFindingsTest {
         Connection attempt = capture.attempt(0, new InetSocketAddress("192.0.2.3", 9092));
         capture.findings().assertNone();
         capture.connect("other", 2).call(5_000, 5_001, 9, produce(), produced(0, Errors.NONE));
-        capture.findings().assertFirst("BROKER_UNREACHABLE", "192.0.2.3:9092 did not reply");
+        capture.findings().assertFirst("BROKER_UNREACHABLE", "Connection timeout at 192.0.2.3:9092");
         attempt.send(1_000, false, TestCapture.SYN | TestCapture.ACK);
         capture.findings().assertNone();
     }

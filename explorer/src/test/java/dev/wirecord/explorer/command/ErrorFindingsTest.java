@@ -71,7 +71,8 @@ class ErrorFindingsTest {
         for (int second = 0; second <= 8; second++) {
             send(shop, second * 1_000, 0, second < 8 ? error : Errors.NONE);
         }
-        capture.findings().assertFirst("RETRIABLE_ERROR", error.name() + " to 8 Produce requests");
+        capture.findings()
+                .assertFirst("RETRIABLE_ERROR", error.name() + " returned by 192.0.2.2:9092 to 8 Produce requests");
     }
 
     @ParameterizedTest
@@ -141,7 +142,7 @@ class ErrorFindingsTest {
                 .lines()
                 .takeWhile(line -> !line.isEmpty())
                 .toList();
-        assertTrue(lines.get(1).contains("MESSAGE_TOO_LARGE to 2"), lines::toString);
+        assertTrue(lines.get(1).startsWith("  1.  MESSAGE_TOO_LARGE returned by 192.0.2.2:9092 to 2"), lines::toString);
         assertFalse(lines.toString().contains("NOT_ENOUGH_REPLICAS"), lines::toString);
         assertEquals("  1 more finding: use --json, --site or a filter.", lines.get(16));
     }

@@ -185,7 +185,7 @@ class FindingsOfClientsTest {
         sendInBackground(producer(Listener.REFUSING), "orders", 10);
         awaitFinding(
                         "BROKER_UNREACHABLE",
-                        ADVERTISED.get(Listener.REFUSING) + " refused",
+                        "Connection refused by " + ADVERTISED.get(Listener.REFUSING),
                         "\"shop\"",
                         "leader of topic orders",
                         "advertised.listeners")
@@ -198,7 +198,7 @@ class FindingsOfClientsTest {
         awaitFinding(
                         "BROKER_NOT_CONTACTED",
                         "\"shop\"",
-                        "never contacted " + ADVERTISED.get(Listener.ABSENT),
+                        "never connected to " + ADVERTISED.get(Listener.ABSENT),
                         "leader of topic orders")
                 .assertEvidence(ADVERTISED.get(Listener.ABSENT).replace("127.0.0.1:", ""));
     }
@@ -232,7 +232,7 @@ class FindingsOfClientsTest {
         sendInBackground(producer, "orders", 10);
         awaitFinding(
                         "NO_RESPONSE",
-                        BOOTSTRAP.get(Listener.OPEN) + " (node 1) did not respond",
+                        "No response from " + BOOTSTRAP.get(Listener.OPEN) + " (node 1)",
                         "Produce",
                         "\"shop\"",
                         "topic orders")
@@ -243,7 +243,10 @@ class FindingsOfClientsTest {
     void aRecordIsTooLarge() throws Exception {
         send(producer(Listener.OPEN), "orders", 1_000).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         sendInBackground(producer(Listener.OPEN, "client.id=uploader"), "images", 1_000);
-        awaitFinding("ERROR", "MESSAGE_TOO_LARGE to 1 Produce request from \"uploader\" at 192.0.2.1 for topic images.")
+        awaitFinding(
+                        "ERROR",
+                        "MESSAGE_TOO_LARGE returned by " + BOOTSTRAP.get(Listener.OPEN)
+                                + " (node 1) to 1 Produce request from \"uploader\" at 192.0.2.1 for topic images.")
                 .assertEvidence("topic=images  MESSAGE_TOO_LARGE");
     }
 
@@ -329,7 +332,7 @@ class FindingsOfClientsTest {
         var crashed = consumer(Listener.OPEN, "crash", "client.id=crashed", "session.timeout.ms=2000");
         awaitAssignment(List.of(healthy, crashed));
         crashed.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
-        Findings findings = awaitFinding(() -> poll(healthy), "MEMBER_EVICTED", "Group crash");
+        Findings findings = awaitFinding(() -> poll(healthy), "MEMBER_EVICTED", "group crash");
         assertEquals(List.of("crashed"), TestCapture.rows(findings.first().get("clients"), "clientId"));
         findings.assertEvidence("REBALANCE_IN_PROGRESS");
     }

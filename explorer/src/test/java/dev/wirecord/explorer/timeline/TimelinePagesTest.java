@@ -260,7 +260,7 @@ class TimelinePagesTest {
 
         String html = write(Limits.DEFAULT, true, List.of(later, stuck));
 
-        assertTrue(html.contains("did not respond to 1 Heartbeat request"), html);
+        assertTrue(html.contains("No response from an unknown broker to 1 Heartbeat request"), html);
         assertTrue(html.contains("30.0 s."), html);
     }
 
