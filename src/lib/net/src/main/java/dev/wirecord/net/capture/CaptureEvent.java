@@ -54,7 +54,11 @@ public final class CaptureEvent {
         /** One side ended the TLS handshake with a fatal alert. TLS 1.3 encrypts most alerts, which are then not reported. */
         TLS_ALERT,
         /** The broker responded to a plaintext request with a TLS record, as a TLS listener does. */
-        TLS_RESPONSE
+        TLS_RESPONSE,
+        /** One side closed or reset the connection before the client had sent all of a request. Precedes the request's exchange. */
+        CLOSED_INSIDE_REQUEST,
+        /** One side closed or reset the connection before the broker had sent all of a response. Precedes the response's exchange. */
+        CLOSED_INSIDE_RESPONSE
     }
 
     private final Kind kind;
@@ -164,7 +168,7 @@ public final class CaptureEvent {
         return detail;
     }
 
-    /** Returns the size of an unmatched response with its size prefix, of a gap, or of the skipped data; otherwise 0. */
+    /** Returns the size of an unmatched response or incomplete frame with its size prefix, of a gap, or of the skipped data; otherwise 0. */
     public long bytes() {
         return bytes;
     }

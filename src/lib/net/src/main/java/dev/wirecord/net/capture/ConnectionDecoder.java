@@ -288,6 +288,20 @@ final class ConnectionDecoder {
         }
     }
 
+    /** Reports the frames that were still being sent when one side closed the connection. */
+    void reportIncompleteFrames(int closer, Instant time) {
+        for (int side = 0; side < 2; side++) {
+            FrameAssembler assembler = directions[side].assembler;
+            if (matcher != null && assembler != null && assembler.frameBytes() > 0) {
+                String detail = "connection closed by the " + (closer == client ? "client" : "broker") + " after "
+                        + assembler.sentBytes() + " of " + assembler.frameBytes() + " bytes of a "
+                        + (side == client ? "request" : "response");
+                Kind kind = side == client ? Kind.CLOSED_INSIDE_REQUEST : Kind.CLOSED_INSIDE_RESPONSE;
+                matcher.report(kind, time, detail, assembler.frameBytes());
+            }
+        }
+    }
+
     /** Decides all searches and emits the incomplete frames, because no more bytes will follow. */
     void flush(CaptureTime now) {
         int first = client >= 0 ? client : UnidentifiedTraffic.guessClient(tcp, events);

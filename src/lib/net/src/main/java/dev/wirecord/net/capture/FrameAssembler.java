@@ -52,6 +52,16 @@ final class FrameAssembler {
         return frame.length;
     }
 
+    /** Returns the size of the current frame with its size prefix; 0 between frames and inside the prefix. */
+    int frameBytes() {
+        return passed < Integer.BYTES ? 0 : Integer.BYTES + size;
+    }
+
+    /** Returns how many bytes of the current frame were sent, including those that the capture lacks. */
+    int sentBytes() {
+        return passed;
+    }
+
     /** Takes a chunk, and returns null, or the rest of the chunk if the frame boundary is lost. */
     @Nullable Chunk accept(Chunk chunk) {
         ByteBuffer bytes = chunk.bytes();

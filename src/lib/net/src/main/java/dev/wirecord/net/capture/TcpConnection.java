@@ -289,6 +289,9 @@ final class TcpConnection {
                 skip(receiver, side, directions[side].knownEnd(), lastTime, now);
             }
         }
+        if (close != null) {
+            receiver.reportIncompleteFrames(close.side(), close.time());
+        }
         receiver.flush(now);
         if (close == null) {
             receiver.finish(outcome, lastTime.plusMillis(now.millis() - lastArrival.millis()));

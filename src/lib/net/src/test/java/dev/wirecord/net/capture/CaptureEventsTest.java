@@ -21,6 +21,7 @@ import dev.wirecord.net.capture.CaptureEvent.Kind;
 import dev.wirecord.net.capture.TcpScript.Sent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,6 +60,29 @@ class CaptureEventsTest {
         assertEquals("192.0.2.2:9092", listing.events().get(0).broker());
         assertEquals(Optional.of("192.0.2.2:9092"), listing.exchanges().get(0).broker());
         assertEquals(List.of(), listing.warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, client", "1, broker"})
+    void aDisconnectInsideAFrameIsReportedBeforeItsExchange(int side, String closer) {
+        byte[] request = ByteBuffer.wrap(heartbeat(1)).putInt(996).array();
+        byte[] response = ByteBuffer.wrap(heartbeatResponse(1)).putInt(996).array();
+
+        CaptureEvent inRequest = Listing.of(
+                        new TcpScript().connect(0).send(CLIENT, 1, request).flags(side, 2, 20))
+                .events()
+                .get(0);
+        CaptureEvent inResponse = Listing.of(
+                        inFlight().send(BROKER, 2, response).flags(side, 3, 17))
+                .events()
+                .get(0);
+
+        assertEquals(Kind.CLOSED_INSIDE_REQUEST, inRequest.kind());
+        assertEquals(1_000, inRequest.bytes());
+        assertEquals(Kind.CLOSED_INSIDE_RESPONSE, inResponse.kind());
+        assertEquals(
+                "connection closed by the " + closer + " after " + response.length + " of 1000 bytes of a response",
+                inResponse.detail());
     }
 
     @ParameterizedTest
