@@ -13,6 +13,7 @@ public final class Diagnoser {
     private final EvidenceCommand command;
     private final Coverage coverage = new Coverage();
     private final Routes routes;
+    private final Transactions transactions;
     private final ResponseErrors errors;
     private final FailedConnections failedConnections = new FailedConnections(coverage);
     private final Disconnects disconnects = new Disconnects(coverage);
@@ -24,12 +25,15 @@ public final class Diagnoser {
     public Diagnoser(UnaryOperator<String> topicNames, EvidenceCommand command) {
         this.command = command;
         this.routes = new Routes(coverage, topicNames);
-        this.errors = new ResponseErrors(coverage, topicNames);
+        this.transactions = new Transactions();
+        this.errors = new ResponseErrors(coverage, topicNames, transactions);
     }
 
     /** Adds an exchange. One that a filter hides is only context, such as the successful retry after an error. */
     public void add(DecodedExchange exchange) {
+        disconnects.link(exchange);
         coverage.add(exchange);
+        transactions.add(exchange);
         routes.add(exchange);
         pollTimeouts.add(exchange);
         boolean isSecurityFailure = security.add(exchange);
@@ -43,6 +47,7 @@ public final class Diagnoser {
         routes.add(event);
         failedConnections.add(event);
         security.add(event);
+        disconnects.add(event);
     }
 
     /** Returns all errors with their clients, including routine ones. */

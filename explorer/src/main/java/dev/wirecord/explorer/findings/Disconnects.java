@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.findings;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.ConnectionKey;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
@@ -9,15 +10,27 @@ import dev.wirecord.explorer.inspect.LruMap;
 import dev.wirecord.explorer.inspect.Problem;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
-/** Finds the requests that a broker rejects by closing the connection: without authentication, malformed, or of a removed version. */
+/**
+ * Finds the requests that a broker rejects by closing the connection: without authentication, malformed, too large, or of a removed
+ * version. Also finds the responses that never arrive in full.
+ */
 final class Disconnects {
 
     private static final int MAX_CONNECTIONS = 20_000;
+    private static final int MAX_PENDING = 100;
 
     /** A recording does not show who closed a connection, so only repetition points to the broker. */
     private static final int MIN_RECORDED_REJECTIONS = 3;
 
+    /** A client that shuts down also abandons a response, so only repetition points to the response. */
+    private static final int MIN_INCOMPLETE_RESPONSES = 3;
+
+    /** A rejected request that fits into the socket buffers is sent in full. Below this size, its size is unlikely to be the reason. */
+    private static final int LARGE_REQUEST_BYTES = 64 << 10;
+
+    private final Tallies<ClientName> incompleteResponses;
     private final Tallies<String> unauthenticated;
     private final Tallies<String> removedVersions;
     private final Tallies<String> malformed;
@@ -32,9 +45,21 @@ final class Disconnects {
     /** The broker addresses that have served a connection without SASL. */
     private final LruMap<String, Boolean> open = new LruMap<>(MAX_CONNECTIONS);
 
+    /** The size of the largest request that each broker address responded to. */
+    private final LruMap<String, Integer> largestServed = new LruMap<>(MAX_CONNECTIONS);
+
+    /** The API key of each connection's last complete response. */
+    private final LruMap<ConnectionKey, Integer> lastServed = new LruMap<>(MAX_CONNECTIONS);
+
+    /** The disconnects inside a frame whose exchange is still to come. */
+    private final LruMap<ConnectionKey, ConnectionEvent> insideRequests = new LruMap<>(MAX_PENDING);
+
+    private final LruMap<ConnectionKey, ConnectionEvent> insideResponses = new LruMap<>(MAX_PENDING);
+
     private boolean isRecording;
 
     Disconnects(Coverage coverage) {
+        incompleteResponses = new Tallies<>(coverage);
         unauthenticated = new Tallies<>(coverage);
         removedVersions = new Tallies<>(coverage);
         malformed = new Tallies<>(coverage);
@@ -46,11 +71,38 @@ final class Disconnects {
                 || details.outcome() == ExchangeOutcome.RESET_BY_BROKER;
     }
 
+    void add(ConnectionEvent event) {
+        ConnectionKey connection = new ConnectionKey(event.client(), event.broker());
+        if (event.kind().equals("CLOSED_INSIDE_REQUEST")) {
+            insideRequests.put(connection, event);
+        } else if (event.kind().equals("CLOSED_INSIDE_RESPONSE")) {
+            insideResponses.put(connection, event);
+        }
+    }
+
+    /** Notes in an exchange that a disconnect, and not the capture, truncated one of its frames. */
+    void link(DecodedExchange exchange) {
+        for (Problem problem : exchange.details().problems()) {
+            ConnectionEvent event = switch (problem.kind()) {
+                case TRUNCATED_RESPONSE -> insideResponses.remove(exchange.connection());
+                case TRUNCATED_REQUEST ->
+                    exchange.details().latency().isEmpty() ? insideRequests.remove(exchange.connection()) : null;
+                default -> null;
+            };
+            if (event != null) {
+                exchange.setDisconnect(event.message());
+            }
+        }
+    }
+
     /** Adds an exchange; {@code isExplained} if another finding covers its missing response. */
     void add(DecodedExchange exchange, boolean isExplained) {
         ExchangeDetails details = exchange.details();
         String broker = details.broker().address();
-        boolean isFirst = isFirstWithoutSasl(exchange);
+        boolean isFirst = isFirstWithoutSasl(exchange) && details.requestBytes() < LARGE_REQUEST_BYTES;
+        if (details.latency().isPresent()) {
+            addResponse(exchange);
+        }
         if (details.problems().stream()
                 .anyMatch(problem -> problem.kind() == Problem.Kind.MALFORMED_REQUEST
                         || problem.kind() == Problem.Kind.MALFORMED_RESPONSE)) {
@@ -62,6 +114,23 @@ final class Disconnects {
             isRecording = true;
             unauthenticated.add(broker, exchange, Duration.ZERO);
         }
+    }
+
+    private void addResponse(DecodedExchange exchange) {
+        ExchangeDetails details = exchange.details();
+        largestServed.put(
+                details.broker().address(),
+                Math.max(largestServed(details.broker().address()), details.requestBytes()));
+        if (exchange.disconnect().isEmpty()) {
+            lastServed.put(exchange.connection(), details.apiKey());
+        } else if (!Objects.equals(lastServed.remove(exchange.connection()), details.apiKey())) {
+            // A consumer that shuts down has received other fetches before. One that reconnects fails at the first.
+            incompleteResponses.add(ClientName.of(details), exchange, Duration.ZERO);
+        }
+    }
+
+    private int largestServed(String broker) {
+        return Objects.requireNonNullElse(largestServed.get(broker), 0);
     }
 
     /** Returns whether a request follows ApiVersions without authentication, and without a response to any other request. */
@@ -104,13 +173,17 @@ final class Disconnects {
                             ", in a version that Kafka 4 removed",
                             "Upgrade the client if the broker runs Kafka 4. Otherwise check whether the listener requires SASL."));
         }
-        for (Tally tally : others.byKey().values()) {
-            findings.add(
-                    closed(
-                            Finding.Kind.DISCONNECTED,
-                            tally,
-                            "",
-                            "Check the broker's log for a shutdown, missing or expired SASL authentication, or an invalid request."));
+        others.byKey().forEach((broker, tally) -> findings.add(closedForOtherReason(broker, tally)));
+        for (Tally tally : incompleteResponses.byKey().values()) {
+            if (tally.count() >= MIN_INCOMPLETE_RESPONSES) {
+                findings.add(new Finding(
+                        Finding.Kind.DISCONNECTED,
+                        "Connection closed inside the response from " + tally.where() + " to " + tally.requests() + "."
+                                + tally.quotes(),
+                        "Check the response size limit and request timeout of the client and of any proxy, such as receive.message.max.bytes and request.timeout.ms.",
+                        tally,
+                        Evidence.of(tally)));
+            }
         }
         for (Tally tally : malformed.byKey().values()) {
             findings.add(new Finding(
@@ -122,10 +195,21 @@ final class Disconnects {
         }
     }
 
+    private Finding closedForOtherReason(String broker, Tally tally) {
+        boolean isLarge = tally.maxRequestBytes() >= LARGE_REQUEST_BYTES || tally.hasDisconnect();
+        return closed(
+                Finding.Kind.DISCONNECTED,
+                tally,
+                isLarge ? ", of up to " + Phrases.count(tally.maxRequestBytes(), "byte") : "",
+                isLarge && tally.maxRequestBytes() > largestServed(broker)
+                        ? "The broker responded to no request of this size: compare it with socket.request.max.bytes and the limit of any proxy."
+                        : "Check the broker's log for a shutdown, missing or expired SASL authentication, or an invalid request.");
+    }
+
     private static Finding closed(Finding.Kind kind, Tally tally, String detail, String advice) {
         return new Finding(
                 kind,
-                "Connection closed by " + tally.where() + " on " + tally.requests() + detail + ".",
+                "Connection closed by " + tally.where() + " on " + tally.requests() + detail + "." + tally.quotes(),
                 advice,
                 tally,
                 Evidence.of(tally).errors());

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.findings;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.explorer.inspect.DecodedExchange;
 
 /** Decides when an error code is a finding. */
 enum ErrorPolicy {
@@ -14,11 +15,27 @@ enum ErrorPolicy {
     /** Always. */
     FAILURE;
 
-    static ErrorPolicy of(KafkaError error, int apiKey) {
+    static ErrorPolicy of(KafkaError error, DecodedExchange exchange) {
+        int apiKey = exchange.details().apiKey();
         // Clients fall back to a lower ApiVersions version, and to DescribeGroups for a classic group.
         boolean isFallback = (error == KafkaError.UNSUPPORTED_VERSION || error == KafkaError.GROUP_ID_NOT_FOUND)
                 && (apiKey == ApiKeys.API_VERSIONS || apiKey == ApiKeys.CONSUMER_GROUP_DESCRIBE);
-        return isFallback ? ROUTINE : of(error);
+        ErrorPolicy policy = isFallback ? ROUTINE : of(error);
+        // Brokers learn the new state from the metadata log, so they need not retry: a follower may now be the leader.
+        return policy != ROUTINE && isStaleState(error) && Role.isInterBroker(exchange) ? RECURRING : policy;
+    }
+
+    /** Returns whether two brokers can cause an error merely by applying the same change at different times. */
+    private static boolean isStaleState(KafkaError error) {
+        return switch (error) {
+            case OFFSET_OUT_OF_RANGE,
+                    INCONSISTENT_TOPIC_ID,
+                    INVALID_UPDATE_VERSION,
+                    INELIGIBLE_REPLICA,
+                    STALE_BROKER_EPOCH,
+                    STALE_CONTROLLER_EPOCH -> true;
+            default -> of(error) == TRANSIENT;
+        };
     }
 
     static ErrorPolicy of(KafkaError error) {

@@ -46,9 +46,11 @@ final class ResponseErrors {
     private final UnaryOperator<String> topicNames;
     private final Map<Key, Row> rows = new LinkedHashMap<>();
     private final Retries retries;
+    private final Transactions transactions;
 
-    ResponseErrors(Coverage coverage, UnaryOperator<String> topicNames) {
+    ResponseErrors(Coverage coverage, UnaryOperator<String> topicNames, Transactions transactions) {
         this.topicNames = topicNames;
+        this.transactions = transactions;
         this.retries = new Retries(coverage);
     }
 
@@ -62,15 +64,13 @@ final class ResponseErrors {
         // One resource can have several error codes, as a partition has in ShareFetch.
         Set<Resource> failed = new HashSet<>();
         for (KafkaError error : details.errors()) {
-            List<Resource> resources = results.stream()
-                    .filter(result -> result.error() == error)
-                    .map(Result::resource)
-                    .toList();
-            if (ErrorPolicy.of(error, details.apiKey()) != ErrorPolicy.ROUTINE) {
-                failed.addAll(resources);
+            List<Result> failures =
+                    results.stream().filter(result -> result.error() == error).toList();
+            if (ErrorPolicy.of(error, exchange) != ErrorPolicy.ROUTINE) {
+                failures.forEach(failure -> failed.add(failure.resource()));
             }
             if (exchange.isSelected()) {
-                addError(exchange, error, resources.isEmpty() ? List.of(Resource.NONE) : resources, isExplained);
+                addError(exchange, error, failures, isExplained);
             }
         }
         for (Result result : results) {
@@ -80,8 +80,11 @@ final class ResponseErrors {
         }
     }
 
-    private void addError(DecodedExchange exchange, KafkaError error, List<Resource> resources, boolean isExplained) {
+    private void addError(DecodedExchange exchange, KafkaError error, List<Result> failures, boolean isExplained) {
         ExchangeDetails details = exchange.details();
+        List<Resource> resources = failures.isEmpty()
+                ? List.of(Resource.NONE)
+                : failures.stream().map(Result::resource).toList();
         // An error of the whole response applies to all of the request's topics.
         List<String> wholeTopics =
                 resources.equals(List.of(Resource.NONE)) ? names(details.topics(), NameText::abbreviate) : List.of();
@@ -96,13 +99,14 @@ final class ResponseErrors {
         }
         Row row = rows.computeIfAbsent(key, any -> new Row());
         row.isExplained |= isExplained;
-        ErrorPolicy policy = ErrorPolicy.of(error, details.apiKey());
+        ErrorPolicy policy = ErrorPolicy.of(error, exchange);
         if (isExplained || policy == ErrorPolicy.ROUTINE) {
             row.tally.addOccurrence(details.time(), Duration.ZERO);
             return;
         }
         row.tally.add(exchange, Duration.ZERO);
         row.tally.addNames(wholeTopics, List.of());
+        failures.forEach(failure -> row.tally.addErrorMessage(failure.message()));
         for (Resource resource : resources) {
             // The batches that were in flight behind a rejected one are out of order, and are retried with it.
             boolean isConsequence =
@@ -152,8 +156,10 @@ final class ResponseErrors {
             tally.addError(error);
             findings.add(new Finding(
                     ErrorPolicy.kind(error),
-                    error.name() + " returned by " + tally.where() + " to " + tally.requests() + ".",
-                    error.meaning() + (ErrorPolicy.of(error) != ErrorPolicy.FAILURE ? NO_RECOVERY : ""),
+                    error.name() + " returned by " + tally.where() + " to " + tally.requests() + "." + tally.quotes(),
+                    error.meaning()
+                            + (ErrorPolicy.of(error) != ErrorPolicy.FAILURE ? NO_RECOVERY : "")
+                            + transactions.describeFencing(error, tally),
                     tally,
                     Evidence.of(tally).errors()));
         });

@@ -27,7 +27,11 @@ final class Results {
         static final Resource NONE = new Resource("", "", -1);
     }
 
-    record Result(Resource resource, KafkaError error) {}
+    /** The message is the broker's, and empty if it sent none. */
+    record Result(Resource resource, KafkaError error, String message) {}
+
+    /** What redaction leaves of a message that may quote a secret. */
+    private static final String MASK = "***";
 
     private final UnaryOperator<String> topicNames;
     private final Set<String> groups;
@@ -65,13 +69,26 @@ final class Results {
             Object value = values.get(field.name());
             StructSchema nested = field.struct();
             if (value instanceof Short code && FieldHints.isErrorCode(field)) {
-                results.add(new Result(resource, KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR)));
+                results.add(new Result(
+                        resource,
+                        KafkaError.of(code).orElse(KafkaError.UNKNOWN_SERVER_ERROR),
+                        code == 0 ? "" : message(values, field.name())));
             } else if (nested != null && value instanceof FieldValues part) {
                 add(nested, part, resource);
             } else if (nested != null) {
                 Fields.structs(values, field.name()).forEach(part -> add(nested, part, resource));
             }
         }
+    }
+
+    /** Returns the message next to an error code. That of the first rejected record is more specific than its batch's. */
+    static String message(FieldValues values, String codeField) {
+        String message = Fields.structs(values, "RecordErrors").stream()
+                .map(record -> Fields.string(record, "BatchIndexErrorMessage"))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse(Fields.string(values, codeField.replace("ErrorCode", "ErrorMessage")));
+        return message.equals(MASK) ? "" : NameText.abbreviate(message.strip());
     }
 
     private Resource resource(StructSchema struct, FieldValues values, Resource outer) {

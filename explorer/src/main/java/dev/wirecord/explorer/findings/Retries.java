@@ -37,10 +37,12 @@ final class Retries {
         final Instant start;
         final int relapses;
         final List<Suspect> suspects = new ArrayList<>(1);
+        Instant last;
         boolean needsRecovery;
 
         Streak(Instant start, int relapses) {
             this.start = start;
+            this.last = start;
             this.relapses = relapses;
         }
     }
@@ -79,10 +81,16 @@ final class Retries {
         Instant time = exchange.time();
         Recovery last = recovered.get(key);
         int relapses = last != null && time.isBefore(last.time().plus(RELAPSE_WINDOW)) ? last.relapses() + 1 : 0;
+        Streak previous = open.get(key);
+        if (previous != null && !previous.needsRecovery && time.isAfter(previous.last.plus(RELAPSE_WINDOW))) {
+            // The error stopped without a successful retry, which it does not need.
+            open.remove(key);
+        }
         Streak streak = coverage.entry(open, key, MAX_STREAKS, () -> new Streak(time, relapses));
         if (streak == null) {
             return;
         }
+        streak.last = time;
         streak.needsRecovery |= policy == ErrorPolicy.TRANSIENT;
         if (streak.suspects.size() < MAX_SUSPECTS && !streak.suspects.contains(suspect)) {
             streak.suspects.add(suspect);

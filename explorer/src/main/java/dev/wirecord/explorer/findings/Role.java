@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.findings;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.Fields;
 import java.util.ArrayList;
@@ -23,10 +24,41 @@ enum Role {
                     ApiKeys.DELETE_RECORDS,
                     ApiKeys.DESCRIBE_PRODUCERS -> LEADER;
             case ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.END_TXN, ApiKeys.DESCRIBE_TRANSACTIONS -> COORDINATOR;
-            case ApiKeys.INIT_PRODUCER_ID ->
-                Fields.string(exchange.request(), "TransactionalId").isEmpty() ? null : COORDINATOR;
+            case ApiKeys.INIT_PRODUCER_ID -> exchange.transactionalId().isEmpty() ? null : COORDINATOR;
             case ApiKeys.FIND_COORDINATOR, ApiKeys.LIST_GROUPS -> null;
             default -> exchange.details().groups().isEmpty() ? null : COORDINATOR;
+        };
+    }
+
+    /** Returns whether a broker or controller sent a request. */
+    static boolean isInterBroker(DecodedExchange exchange) {
+        return switch (exchange.details().apiKey()) {
+            case ApiKeys.FETCH, ApiKeys.LIST_OFFSETS, ApiKeys.OFFSET_FOR_LEADER_EPOCH -> {
+                FieldValues request = exchange.request();
+                FieldValues replica = request.get("ReplicaState") instanceof FieldValues state ? state : request;
+                yield Fields.number(replica, "ReplicaId", -1) >= 0;
+            }
+            // From this version on, only a leader that verifies a transaction sends it (KIP-890).
+            case ApiKeys.ADD_PARTITIONS_TO_TXN -> exchange.details().version() >= 4;
+            case ApiKeys.WRITE_TXN_MARKERS,
+                    ApiKeys.VOTE,
+                    ApiKeys.BEGIN_QUORUM_EPOCH,
+                    ApiKeys.END_QUORUM_EPOCH,
+                    ApiKeys.FETCH_SNAPSHOT,
+                    ApiKeys.UPDATE_RAFT_VOTER,
+                    ApiKeys.ALTER_PARTITION,
+                    ApiKeys.ENVELOPE,
+                    ApiKeys.BROKER_REGISTRATION,
+                    ApiKeys.BROKER_HEARTBEAT,
+                    ApiKeys.CONTROLLER_REGISTRATION,
+                    ApiKeys.ALLOCATE_PRODUCER_IDS,
+                    ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
+                    ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
+                    ApiKeys.READ_SHARE_GROUP_STATE,
+                    ApiKeys.WRITE_SHARE_GROUP_STATE,
+                    ApiKeys.DELETE_SHARE_GROUP_STATE,
+                    ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY -> true;
+            default -> false;
         };
     }
 

@@ -75,6 +75,7 @@ final class SecurityFailures {
         if (sasl != null && exchange.isSelected()) {
             failures.add(sasl, exchange, Duration.ZERO);
             details.errors().forEach(failures.of(sasl)::addError);
+            failures.of(sasl).addErrorMessage(Results.message(exchange.response(), "ErrorCode"));
         }
         return sasl != null;
     }
@@ -134,7 +135,7 @@ final class SecurityFailures {
                 .forEach((failure, tally) -> findings.add(new Finding(
                         failure.kind(),
                         problem(failure.kind()) + ": " + tally.who() + " " + failure.action() + " " + tally.where()
-                                + ", on " + Phrases.count(tally.count(), "connection") + ".",
+                                + ", on " + Phrases.count(tally.count(), "connection") + "." + tally.quotes(),
                         failure.advice(),
                         tally,
                         Evidence.of(tally).errors())));

@@ -21,6 +21,7 @@ public final class Tally {
 
     private static final int MAX_NAMES = 20;
     private static final int MAX_SAMPLES = 5;
+    private static final int MAX_ERROR_MESSAGES = 3;
 
     /**
      * Identifies an exchange that the page links to.
@@ -40,6 +41,8 @@ public final class Tally {
     private final List<BrokerName> brokers = new ArrayList<>(1);
     private final List<String> topics = new ArrayList<>(0);
     private final List<String> groups = new ArrayList<>(0);
+    private final List<String> transactionalIds = new ArrayList<>(0);
+    private final List<String> errorMessages = new ArrayList<>(0);
     private final List<KafkaError> errors = new ArrayList<>(0);
     private final List<Sample> samples = new ArrayList<>(1);
     private final Map<String, Long> apis = new TreeMap<>();
@@ -48,6 +51,8 @@ public final class Tally {
     private Instant end = Instant.MIN;
     private Duration maxWait = Duration.ZERO;
     private boolean hasEvents;
+    private int maxRequestBytes;
+    private String disconnect = "";
 
     /** Counts an exchange without its topics and groups, which need not all be affected. */
     void add(DecodedExchange exchange, Duration wait) {
@@ -56,6 +61,8 @@ public final class Tally {
         addClient(ClientName.of(details));
         addBroker(details.broker());
         addApi(details.api(), 1);
+        addTransactionalId(exchange.transactionalId());
+        addFrame(details.requestBytes(), exchange.disconnect());
         if (addSample(Sample.of(details))) {
             exchange.markAsSample();
         }
@@ -85,6 +92,9 @@ public final class Tally {
         hasEvents |= other.hasEvents;
         other.brokers.forEach(this::addBroker);
         other.apis.forEach(this::addApi);
+        other.transactionalIds.forEach(this::addTransactionalId);
+        other.errorMessages.forEach(this::addErrorMessage);
+        addFrame(other.maxRequestBytes, other.disconnect);
         addContext(other);
     }
 
@@ -135,6 +145,25 @@ public final class Tally {
 
     void addError(KafkaError error) {
         addDistinct(errors, error, MAX_NAMES);
+    }
+
+    /** Adds a broker's error message, unless it is empty. */
+    void addErrorMessage(String message) {
+        if (!message.isEmpty()) {
+            addDistinct(errorMessages, message, MAX_ERROR_MESSAGES);
+        }
+    }
+
+    /** Adds a transactional id, unless it is empty. */
+    void addTransactionalId(String id) {
+        if (!id.isEmpty()) {
+            addDistinct(transactionalIds, id, MAX_NAMES);
+        }
+    }
+
+    private void addFrame(int requestBytes, String itsDisconnect) {
+        maxRequestBytes = Math.max(maxRequestBytes, requestBytes);
+        disconnect = disconnect.isEmpty() ? itsDisconnect : disconnect;
     }
 
     /** Adds an exchange to link to, and returns whether it is kept. */
@@ -205,6 +234,24 @@ public final class Tally {
         return List.copyOf(errors);
     }
 
+    /** Returns the first transactional ids. */
+    public List<String> transactionalIds() {
+        return List.copyOf(transactionalIds);
+    }
+
+    /** Returns the first distinct error messages of the broker. */
+    public List<String> errorMessages() {
+        return List.copyOf(errorMessages);
+    }
+
+    int maxRequestBytes() {
+        return maxRequestBytes;
+    }
+
+    boolean hasDisconnect() {
+        return !disconnect.isEmpty();
+    }
+
     /** Returns the first exchanges. */
     public List<Sample> samples() {
         return List.copyOf(samples);
@@ -247,6 +294,14 @@ public final class Tally {
                 : Phrases.count(count, "request") + " (" + Phrases.list(byApi) + ")";
         return counted + " from " + who()
                 + (topics.isEmpty() ? "" : " for " + Phrases.names("topic", topics))
-                + (groups.isEmpty() ? "" : " in " + Phrases.names("group", groups));
+                + (groups.isEmpty() ? "" : " in " + Phrases.names("group", groups))
+                + (transactionalIds.isEmpty() ? "" : " with " + Phrases.names("transactional id", transactionalIds));
+    }
+
+    /** Returns sentences with the first error message and the first disconnect inside a frame, each after a space. */
+    String quotes() {
+        String label = errorMessages.size() > 1 ? " First error message: " : " Error message: ";
+        return (errorMessages.isEmpty() ? "" : label + NameText.quoted(errorMessages.get(0)) + ".")
+                + (disconnect.isEmpty() ? "" : " Incomplete frame: " + disconnect + ".");
     }
 }

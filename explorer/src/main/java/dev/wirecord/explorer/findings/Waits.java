@@ -138,14 +138,16 @@ final class Waits {
         stuck.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.NO_RESPONSE,
-                        "No response from " + tally.where() + " to " + tally.requests() + longest(tally),
+                        "No response from " + tally.where() + " to " + tally.requests() + longest(tally)
+                                + tally.quotes(),
                         advice(key, tally),
                         tally,
                         Evidence.of(tally).errors())));
         slow.byKey()
                 .forEach((key, tally) -> findings.add(new Finding(
                         Finding.Kind.SLOW_RESPONSE,
-                        "Slow response from " + tally.where() + " to " + tally.requests() + longest(tally),
+                        "Slow response from " + tally.where() + " to " + tally.requests() + longest(tally)
+                                + tally.quotes(),
                         advice(key, tally),
                         tally,
                         Evidence.of(tally).anyOf("--min-latency", List.of(Long.toString(SLOW.toMillis()))))));

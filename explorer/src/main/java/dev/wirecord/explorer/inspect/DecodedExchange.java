@@ -1,17 +1,22 @@
 package dev.wirecord.explorer.inspect;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explain.FieldValues;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An exchange whose redacted fields are decoded on first use. It holds the frames, so it must not be retained. Not thread-safe. */
 public final class DecodedExchange {
+
+    private static final int TRANSACTION_KEY = 1;
 
     private final Exchange exchange;
     private final ExchangeDetails details;
     private final ApiDecoder decoder;
     private final boolean isSelected;
     private boolean isSample;
+    private String disconnect = "";
     private @Nullable FieldValues request;
     private @Nullable FieldValues response;
 
@@ -51,6 +56,29 @@ public final class DecodedExchange {
     /** Returns whether a finding may link to the exchange, so that a page must keep it. */
     public boolean isSample() {
         return isSample;
+    }
+
+    /** Notes the message of the connection event that truncated one of the frames. */
+    public void setDisconnect(String message) {
+        disconnect = message;
+    }
+
+    /** Returns who closed the connection inside which of the frames; an empty string if neither side did. */
+    public String disconnect() {
+        return disconnect;
+    }
+
+    /** Returns the request's transactional id; an empty string if it has none or several. */
+    public String transactionalId() {
+        FieldValues fields = request();
+        if (details.apiKey() == ApiKeys.FIND_COORDINATOR && Fields.number(fields, "KeyType", 0) == TRANSACTION_KEY) {
+            Object key = fields.get("CoordinatorKeys") instanceof List<?> keys && keys.size() == 1
+                    ? keys.get(0)
+                    : fields.get("Key");
+            return key instanceof String id ? NameText.abbreviate(id) : "";
+        }
+        return NameText.abbreviate(Fields.string(
+                fields, fields.has("V3AndBelowTransactionalId") ? "V3AndBelowTransactionalId" : "TransactionalId"));
     }
 
     /** Returns the key of the exchange's connection. */

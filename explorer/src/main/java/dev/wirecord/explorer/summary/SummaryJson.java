@@ -70,6 +70,8 @@ public final class SummaryJson {
         tally.topics().forEach(json.putArray("topics")::add);
         tally.groups().forEach(json.putArray("groups")::add);
         tally.errors().stream().map(KafkaError::name).forEach(json.putArray("errors")::add);
+        tally.errorMessages().forEach(json.putArray("errorMessages")::add);
+        tally.transactionalIds().forEach(json.putArray("transactionalIds")::add);
     }
 
     private static void addError(ObjectNode json, ErrorRow row) {

@@ -1,5 +1,8 @@
 package dev.wirecord.explorer.command;
 
+import static dev.wirecord.explorer.command.TestMessages.ORDERS;
+import static dev.wirecord.explorer.command.TestMessages.fetch;
+import static dev.wirecord.explorer.command.TestMessages.fetched;
 import static dev.wirecord.explorer.command.TestMessages.heartbeat;
 import static dev.wirecord.explorer.command.TestMessages.leaders;
 import static dev.wirecord.explorer.command.TestMessages.lookup;
@@ -20,6 +23,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Findings about brokers that a client cannot use, and the healthy traffic that resembles them. */
@@ -180,6 +184,58 @@ class ConnectionFindingsTest {
     void aRemovedVersionIsNoSaslMismatch() {
         start("legacy", 2).request(10, 0, 2, TestMessages.produceV2()).send(11, false, TestCapture.RESET);
         capture.findings().assertFirst("DISCONNECTED", "\"legacy\"", "Kafka 4 removed");
+    }
+
+    @Test
+    void aBrokerDisconnectsInsideALargeRequest() {
+        start("shop", 2).request(10, 9, produce()).declareSize(3_000_000).send(11, false, TestCapture.RESET);
+        capture.findings()
+                .assertFirst("DISCONNECTED", "up to 3,000,000 bytes", "by the broker after", "socket.request.max.bytes")
+                .assertEvidence("3000000");
+    }
+
+    @Test
+    void aSizeThatTheBrokerAcceptsIsNotBlamed() {
+        start("shop", 2)
+                .call(5, 6, 9, produce().setTransactionalId("x".repeat(900)), produced(0, Errors.NONE))
+                .request(10, 9, produce())
+                .declareSize(800)
+                .send(11, false, TestCapture.RESET);
+        capture.findings().assertFirst("DISCONNECTED", "up to 800 bytes", "shutdown");
+    }
+
+    @Test
+    void aClientDisconnectsInsideItsRequest() {
+        start("shop", 2).request(10, 9, produce()).declareSize(3_000_000).send(5_000, true, TestCapture.RESET);
+        capture.findings().assertFirst("NO_RESPONSE", "closed by the client after", "of 3000000 bytes of a request");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, client", "false, broker"})
+    void aResponseNeverArrivesInFull(boolean isByClient, String closer) {
+        for (int millis = 10; millis <= 30; millis += 10) {
+            capture.findings().assertNone();
+            start("bill", 2)
+                    .call(millis, millis + 1, 13, fetch(-1, ORDERS), fetched(0, 1))
+                    .declareSize(5_000_000)
+                    .send(millis + 2, isByClient, TestCapture.FIN);
+        }
+        capture.findings()
+                .assertFirst("DISCONNECTED", "3 Fetch requests", "by the " + closer, "of 5000000 bytes of a response");
+    }
+
+    @Test
+    void neitherAShutdownNorASnapLengthIsAnIncompleteResponse() {
+        for (int i = 0; i < 3; i++) {
+            start("stops", 2)
+                    .call(10, 11, 13, fetch(-1, ORDERS), fetched(0, 2))
+                    .call(12, 13, 13, fetch(-1, ORDERS), fetched(1, 2))
+                    .declareSize(5_000_000)
+                    .send(14, true, TestCapture.RESET);
+            start("once", 2).call(10, 11, 13, fetch(-1, ORDERS), fetched(0, 1)).send(14, true, TestCapture.RESET);
+        }
+        capture.findings().assertNone();
+        new Findings(capture.bytes(200, 0, Long.MAX_VALUE)).assertNone();
     }
 
     @Test

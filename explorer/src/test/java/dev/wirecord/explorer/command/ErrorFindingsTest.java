@@ -1,6 +1,9 @@
 package dev.wirecord.explorer.command;
 
 import static dev.wirecord.explorer.command.TestCapture.rows;
+import static dev.wirecord.explorer.command.TestMessages.ORDERS;
+import static dev.wirecord.explorer.command.TestMessages.fetch;
+import static dev.wirecord.explorer.command.TestMessages.fetched;
 import static dev.wirecord.explorer.command.TestMessages.heartbeat;
 import static dev.wirecord.explorer.command.TestMessages.heartbeatResponse;
 import static dev.wirecord.explorer.command.TestMessages.leaders;
@@ -16,6 +19,12 @@ import dev.wirecord.explorer.command.TestCapture.Connection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -82,6 +91,73 @@ class ErrorFindingsTest {
             send(shop, i * 1_000, 0, i % 2 == 0 ? error : Errors.NONE);
         }
         assertEquals(findings, capture.findings().kinds().size());
+    }
+
+    @Test
+    void theMessageOfTheRejectedRecordIsQuotedAndEscaped() {
+        ProduceResponseData response = produced(0, Errors.INVALID_RECORD);
+        var partition =
+                response.responses().iterator().next().partitionResponses().get(0);
+        partition.setErrorMessage("One or more records have been rejected");
+        partition
+                .recordErrors()
+                .add(new ProduceResponseData.BatchIndexAndErrorMessage().setBatchIndexErrorMessage("no\nkey"));
+        shop.call(0, 1, 9, produce(), response);
+        Findings findings = capture.findings().assertFirst("ERROR", "Error message: \"no\\u000akey\".");
+        assertEquals("no\nkey", findings.first().at("/errorMessages/0").asText());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.hours, true", "ssl.key.password, false"})
+    void aMessageIsQuotedUnlessItMayContainASecret(String config, boolean isQuoted) {
+        var topic = new CreateTopicsRequestData.CreatableTopic().setName("audit");
+        topic.configs()
+                .add(new CreateTopicsRequestData.CreatableTopicConfig()
+                        .setName(config)
+                        .setValue("hunter2"));
+        var request = new CreateTopicsRequestData();
+        request.topics().add(topic);
+        var response = new CreateTopicsResponseData();
+        response.topics()
+                .add(new CreateTopicsResponseData.CreatableTopicResult()
+                        .setName("audit")
+                        .setErrorCode(Errors.INVALID_CONFIG.code())
+                        .setErrorMessage("Invalid value hunter2"));
+        shop.call(0, 1, 7, request, response);
+        String summary = capture.findings()
+                .assertFirst("ERROR", "INVALID_CONFIG")
+                .summary()
+                .toString();
+        assertEquals(isQuoted, summary.contains("hunter2"), summary);
+        assertEquals(isQuoted, summary.contains("Error message"), summary);
+    }
+
+    @Test
+    void aFencedProducerIsNamedWithItsSuccessor() {
+        var init = new InitProducerIdRequestData().setTransactionalId("ledger-1");
+        shop.call(0, 1, 4, init, new InitProducerIdResponseData());
+        capture.connect("shop-2", 2).call(10, 11, 4, init, new InitProducerIdResponseData());
+        shop.call(20, 21, 9, produce().setTransactionalId("ledger-1"), produced(0, Errors.INVALID_PRODUCER_EPOCH));
+        Findings findings = capture.findings()
+                .assertFirst(
+                        "ERROR", "with transactional id ledger-1.", "\"shop-2\" at 192.0.2.1 initialized the same");
+        assertEquals("ledger-1", findings.first().at("/transactionalIds/0").asText());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"13, NOT_LEADER_OR_FOLLOWER", "17, NOT_LEADER_OR_FOLLOWER", "17, OFFSET_OUT_OF_RANGE"})
+    void anErrorBetweenBrokersIsRoutineUnlessItPersists(int version, Errors error) {
+        FetchRequestData request = version < 15
+                ? fetch(-1, ORDERS).setReplicaId(2)
+                : fetch(-1, ORDERS).setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(2));
+        FetchResponseData response = fetched(0, 1);
+        response.responses().get(0).partitions().get(0).setErrorCode(error.code());
+        Connection follower = capture.connect("broker-2-fetcher-0", 2)
+                .call(0, 1, version, request, response)
+                .call(100_000, 100_001, version, request, response);
+        capture.findings().assertNone();
+        follower.call(106_000, 106_001, version, request, response);
+        capture.findings().assertFirst(error == Errors.OFFSET_OUT_OF_RANGE ? "ERROR" : "RETRIABLE_ERROR", error.name());
     }
 
     @Test

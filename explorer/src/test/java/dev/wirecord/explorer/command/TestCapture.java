@@ -111,6 +111,12 @@ final class TestCapture {
                     ByteBuffer.allocate(4 + body.length).putInt(id).put(body).flip());
         }
 
+        /** Makes the last frame declare more bytes than were sent, as if its sender had been interrupted. */
+        Connection declareSize(int bytes) {
+            packets.get(packets.size() - 1).bytes().putInt(40, bytes - Integer.BYTES);
+            return this;
+        }
+
         void loseLastPacket() {
             packets.remove(packets.size() - 1);
         }
