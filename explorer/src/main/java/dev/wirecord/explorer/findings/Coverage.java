@@ -7,6 +7,8 @@ import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.ExchangeOutcome;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,9 +16,30 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the traffic that could not be checked, so that the absence of findings does not pass for health. */
+/** Tracks what was and what could not be checked, so that the absence of findings does not pass for health. */
 final class Coverage {
 
+    private static final int MAX_UNDECIDED = 3;
+
+    /** The checks that need particular exchanges. */
+    enum Check {
+        PROGRESS("consumer progress", "Fetch response"),
+        ASSIGNMENTS("unassigned topics", "group assignment"),
+        APIS("missing APIs", "ApiVersions response"),
+        METADATA("contradictions", "Metadata response");
+
+        private final String subject;
+        private final String unit;
+
+        Check(String subject, String unit) {
+            this.subject = subject;
+            this.unit = unit;
+        }
+    }
+
+    private final Map<Check, Long> checked = new EnumMap<>(Check.class);
+    private final Set<String> undecided = new LinkedHashSet<>();
+    private long moreUndecided;
     private long requests;
     private long hidden;
     private long undecoded;
@@ -55,8 +78,24 @@ final class Coverage {
         unseenBrokers.add(broker.text());
     }
 
-    boolean hasRequests() {
-        return requests > hidden;
+    void addChecked(Check check, DecodedExchange exchange) {
+        if (exchange.isSelected()) {
+            checked.merge(check, 1L, Long::sum);
+        }
+    }
+
+    /** Adds a phrase for something suspicious that may also be healthy. */
+    void addUndecided(String phrase) {
+        if (undecided.size() < MAX_UNDECIDED) {
+            undecided.add(phrase);
+        } else if (!undecided.contains(phrase)) {
+            moreUndecided++;
+        }
+    }
+
+    /** Notes that a limit made a check drop some of its state. */
+    void addOverflow() {
+        isOverLimit = true;
     }
 
     void addUnknownOutcomes(long count) {
@@ -71,14 +110,23 @@ final class Coverage {
     /** Returns the value of a key, and creates it if necessary. Returns null, and notes the omission, if the map is full. */
     <K, V> @Nullable V entry(Map<K, V> map, K key, int limit, Supplier<V> factory) {
         if (map.size() >= limit && !map.containsKey(key)) {
-            isOverLimit = true;
+            addOverflow();
             return null;
         }
         return map.computeIfAbsent(key, any -> factory.get());
     }
 
-    List<String> report(boolean hasWarnings) {
+    /** Returns a phrase for each check that had something to examine; none without requests. */
+    List<String> checked() {
         List<String> phrases = new ArrayList<>();
+        addCount(phrases, requests - hidden, "request", " for errors, delays, disconnects and rebalances");
+        checked.forEach((check, count) -> addCount(phrases, count, check.unit, " for " + check.subject));
+        return phrases;
+    }
+
+    List<String> unchecked(boolean hasWarnings) {
+        List<String> phrases = new ArrayList<>(undecided);
+        addCount(phrases, moreUndecided, "more such case", "");
         if (!unseenBrokers.isEmpty()) {
             phrases.add("whether clients can reach " + Phrases.list(List.copyOf(unseenBrokers)));
         }

@@ -15,6 +15,10 @@ public final class Diagnoser {
     private final Routes routes;
     private final Transactions transactions;
     private final ResponseErrors errors;
+    private final StalledConsumers stalls;
+    private final UnassignedTopics unassigned = new UnassignedTopics(coverage);
+    private final UnsupportedApis unsupported = new UnsupportedApis(coverage);
+    private final MetadataConflicts conflicts = new MetadataConflicts(coverage);
     private final FailedConnections failedConnections = new FailedConnections(coverage);
     private final Disconnects disconnects = new Disconnects(coverage);
     private final SecurityFailures security = new SecurityFailures(coverage);
@@ -25,7 +29,8 @@ public final class Diagnoser {
     public Diagnoser(UnaryOperator<String> topicNames, EvidenceCommand command) {
         this.command = command;
         this.routes = new Routes(coverage, topicNames);
-        this.transactions = new Transactions();
+        this.transactions = new Transactions(topicNames);
+        this.stalls = new StalledConsumers(coverage, topicNames, transactions);
         this.errors = new ResponseErrors(coverage, topicNames, transactions);
     }
 
@@ -36,6 +41,10 @@ public final class Diagnoser {
         transactions.add(exchange);
         routes.add(exchange);
         pollTimeouts.add(exchange);
+        stalls.add(exchange);
+        unassigned.add(exchange);
+        unsupported.add(exchange);
+        conflicts.add(exchange);
         boolean isSecurityFailure = security.add(exchange);
         errors.add(exchange, isSecurityFailure);
         disconnects.add(exchange, isSecurityFailure || waits.add(exchange));
@@ -69,12 +78,17 @@ public final class Diagnoser {
         waits.report(findings);
         errors.report(findings);
         pollTimeouts.report(findings);
+        stalls.report(findings);
+        unsupported.report(routes, findings);
+        // These depend on the findings so far.
+        unassigned.report(findings);
+        conflicts.report(findings);
         findings.addAll(new UncontactedBrokers(routes, coverage).report(findings));
         findings.sort(Comparator.comparing(Finding::kind)
                 .thenComparing(Waits::mayBeSymptom)
                 .thenComparing(finding -> -finding.tally().maxWait().toSeconds())
                 .thenComparing(finding -> -finding.tally().count())
                 .thenComparing(finding -> finding.tally().start()));
-        return new Diagnosis(findings, coverage.report(hasWarnings), coverage.hasRequests(), command);
+        return new Diagnosis(findings, coverage.checked(), coverage.unchecked(hasWarnings), command);
     }
 }

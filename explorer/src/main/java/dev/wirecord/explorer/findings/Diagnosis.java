@@ -6,11 +6,11 @@ import java.util.List;
  * The findings of a capture or recording.
  *
  * @param findings the findings, worst first
+ * @param checked lower-case phrases for what was checked; none if there were no requests
  * @param unchecked lower-case phrases for the traffic that may hide further incidents
- * @param hasRequests whether any request was checked
  * @param command formats the evidence of a finding
  */
-public record Diagnosis(List<Finding> findings, List<String> unchecked, boolean hasRequests, EvidenceCommand command) {
+public record Diagnosis(List<Finding> findings, List<String> checked, List<String> unchecked, EvidenceCommand command) {
 
     private static final int MAX_WORST = 5;
 
@@ -25,9 +25,10 @@ public record Diagnosis(List<Finding> findings, List<String> unchecked, boolean 
         if (!findings.isEmpty()) {
             return rest;
         }
-        if (!hasRequests) {
+        if (checked.isEmpty()) {
             return ("Inconclusive: there are no requests to check. " + rest).strip();
         }
-        return rest.isEmpty() ? "None." : "None in the traffic that could be checked. " + rest;
+        return (rest.isEmpty() ? "None." : "None in the traffic that could be checked. " + rest) + " Checked: "
+                + String.join("; ", checked) + ".";
     }
 }

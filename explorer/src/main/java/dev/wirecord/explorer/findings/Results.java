@@ -81,6 +81,13 @@ final class Results {
         }
     }
 
+    /** Returns a topic's id in base64, or its name in the versions without ids. */
+    static String topicOf(FieldValues topic, String nameField) {
+        return topic.get("TopicId") instanceof UUID id
+                ? Uuids.toBase64(id)
+                : NameText.abbreviate(Fields.string(topic, nameField));
+    }
+
     /** Returns the message next to an error code. That of the first rejected record is more specific than its batch's. */
     static String message(FieldValues values, String codeField) {
         String message = Fields.structs(values, "RecordErrors").stream()

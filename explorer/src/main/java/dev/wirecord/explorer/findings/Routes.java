@@ -38,6 +38,11 @@ final class Routes {
         /** Whether it has requested more than the list of brokers. */
         boolean isPastBootstrap;
 
+        /** Whether it has sent any request but ApiVersions and those of SASL. */
+        boolean isPastHandshake;
+
+        boolean isProducer;
+        boolean isConsumer;
         boolean isJava;
         boolean isStartCaptured;
         Instant lastOtherCause = Instant.MIN;
@@ -127,25 +132,29 @@ final class Routes {
             }
         }
         activity.isJava |= details.software().name().equals("apache-kafka-java");
-        activity.isPastBootstrap |= switch (details.apiKey()) {
-            case ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE -> false;
-            case ApiKeys.METADATA -> !(exchange.request().get("Topics") instanceof List<?> topics && topics.isEmpty());
-            default -> true;
-        };
+        int apiKey = details.apiKey();
+        boolean isHandshake = apiKey == ApiKeys.API_VERSIONS
+                || apiKey == ApiKeys.SASL_HANDSHAKE
+                || apiKey == ApiKeys.SASL_AUTHENTICATE;
+        boolean isBrokerLookup = apiKey == ApiKeys.METADATA
+                && exchange.request().get("Topics") instanceof List<?> topics
+                && topics.isEmpty();
+        activity.isPastHandshake |= !isHandshake;
+        activity.isPastBootstrap |= !isHandshake && !isBrokerLookup;
+        activity.isProducer |= apiKey == ApiKeys.PRODUCE || apiKey == ApiKeys.INIT_PRODUCER_ID;
+        activity.isConsumer |=
+                apiKey == ApiKeys.FETCH || apiKey == ApiKeys.JOIN_GROUP || apiKey == ApiKeys.CONSUMER_GROUP_HEARTBEAT;
         activity.isStartCaptured |= details.apiKey() == ApiKeys.API_VERSIONS;
-        activity.needsLeaders |= switch (details.apiKey()) {
-            case ApiKeys.PRODUCE,
-                    ApiKeys.FETCH,
-                    ApiKeys.SHARE_FETCH,
-                    ApiKeys.JOIN_GROUP,
-                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                    ApiKeys.INIT_PRODUCER_ID -> true;
-            case ApiKeys.METADATA ->
-                !details.topics().isEmpty()
-                        && !(exchange.request().get("AllowAutoTopicCreation") instanceof Boolean isAllowed
-                                && !isAllowed);
-            default -> false;
-        };
+        activity.needsLeaders |= activity.isProducer
+                || activity.isConsumer
+                || switch (apiKey) {
+                    case ApiKeys.SHARE_FETCH -> true;
+                    case ApiKeys.METADATA ->
+                        !details.topics().isEmpty()
+                                && !(exchange.request().get("AllowAutoTopicCreation") instanceof Boolean isAllowed
+                                        && !isAllowed);
+                    default -> false;
+                };
         // Clients also refresh their metadata after errors and in rebalances.
         if ((details.isFailure() && details.apiKey() != ApiKeys.API_VERSIONS)
                 || details.apiKey() == ApiKeys.JOIN_GROUP) {
@@ -177,6 +186,10 @@ final class Routes {
             }
             referral.isRetried |= referral.repetition.add(details.time(), subject, activity.lastOtherCause);
         });
+    }
+
+    @Nullable Activity activity(ClientName client) {
+        return activities.get(client);
     }
 
     Topology topology() {

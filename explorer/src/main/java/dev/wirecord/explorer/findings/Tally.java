@@ -80,6 +80,11 @@ public final class Tally {
         extend(1, time, time, wait);
     }
 
+    /** Extends an occurrence that is already counted. */
+    void addPeriod(Instant from, Instant to) {
+        extend(0, from, to, Duration.between(from, to));
+    }
+
     private void extend(long more, Instant from, Instant to, Duration wait) {
         count += more;
         start = from.isBefore(start) ? from : start;

@@ -39,6 +39,16 @@ public final class Fields {
         return structs;
     }
 
+    /** Returns the elements of an array of int32; none if it is null or absent. */
+    public static List<Integer> integers(FieldValues struct, String field) {
+        return struct.get(field) instanceof List<?> elements
+                ? elements.stream()
+                        .filter(Integer.class::isInstance)
+                        .map(Integer.class::cast)
+                        .toList()
+                : List.of();
+    }
+
     /** Returns the field {@code Records}; no batches if it is null or absent. */
     public static Records records(FieldValues partition) {
         return partition.get("Records") instanceof ByteBuffer bytes ? Records.viewOf(bytes) : Records.EMPTY;

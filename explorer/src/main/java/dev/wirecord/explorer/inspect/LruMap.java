@@ -23,12 +23,12 @@ public final class LruMap<K, V> {
         return entries.get(key);
     }
 
-    /** Adds or replaces an entry. */
-    public void put(K key, V value) {
+    /** Adds or replaces an entry, and returns the value that it evicts, or null. */
+    public @Nullable V put(K key, V value) {
         entries.put(key, value);
-        if (entries.size() > capacity) {
-            entries.remove(entries.keySet().iterator().next());
-        }
+        return entries.size() > capacity
+                ? entries.remove(entries.keySet().iterator().next())
+                : null;
     }
 
     /** Returns a view of the keys. A call of {@link #get} ends an iteration, because it reorders the entries. */

@@ -37,6 +37,7 @@ public final class SummaryJson {
                 json.putArray("findings"),
                 diagnosis.findings(),
                 (each, finding) -> addFinding(each, finding, diagnosis.command()));
+        diagnosis.checked().forEach(json.putArray("checked")::add);
         diagnosis.unchecked().forEach(json.putArray("unchecked")::add);
         addAll(json.putArray("clients"), summary.clients(), SummaryJson::addClient);
         addAll(json.putArray("latencies"), summary.latencies(), SummaryJson::addLatency);

@@ -68,7 +68,9 @@ class ErrorFindingsTest {
         capture.findings().assertFirst("RETRIABLE_ERROR", "NOT_LEADER_OR_FOLLOWER");
         send(shop, 30, 0, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         send(capture.connect("shop", 3), 200, 0, Errors.NONE);
-        assertTrue(capture.explain("--summary").out().startsWith("Findings\n  None.\n"));
+        assertTrue(capture.explain("--summary")
+                .out()
+                .startsWith("Findings\n  None. Checked: 4 requests for errors, delays, disconnects and rebalances.\n"));
         capture.findings("--errors").assertNone();
         send(shop, 300, 1, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         capture.findings().assertFirst("ERROR", "OUT_OF_ORDER_SEQUENCE_NUMBER");

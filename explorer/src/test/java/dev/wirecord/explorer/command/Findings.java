@@ -30,6 +30,10 @@ final class Findings {
         return TestCapture.rows(summary.get("findings"), "kind");
     }
 
+    List<String> messages() {
+        return TestCapture.rows(summary.get("findings"), "message", "advice");
+    }
+
     JsonNode first() {
         return summary.at("/findings/0");
     }

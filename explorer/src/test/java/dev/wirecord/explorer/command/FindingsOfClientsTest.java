@@ -50,6 +50,7 @@ class FindingsOfClientsTest {
 
     private static final int TIMEOUT_SECONDS = 90;
     private static final int SPEEDUP = 20;
+    private static final double SLOW_MOTION = 1.0 / 15;
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final TcpTap TAP = new TcpTap();
     private static final Set<Integer> PORTS = new HashSet<>();
@@ -114,6 +115,8 @@ class FindingsOfClientsTest {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             admin.createTopics(List.of(
                             new NewTopic("orders", 2, (short) 1),
+                            new NewTopic("ledger", 1, (short) 1),
+                            new NewTopic("poison", 1, (short) 1),
                             new NewTopic("images", 1, (short) 1).configs(Map.of("max.message.bytes", "500"))))
                     .all()
                     .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -335,6 +338,50 @@ class FindingsOfClientsTest {
         Findings findings = awaitFinding(() -> poll(healthy), "MEMBER_EVICTED", "group crash");
         assertEquals(List.of("crashed"), TestCapture.rows(findings.first().get("clients"), "clientId"));
         findings.assertEvidence("REBALANCE_IN_PROGRESS");
+    }
+
+    @Test
+    void anOpenTransactionBlocksAConsumer() throws Exception {
+        TAP.restart(SLOW_MOTION);
+        var producer = producer(Listener.OPEN, "transactional.id=forgotten", "transaction.timeout.ms=300000");
+        producer.initTransactions();
+        producer.beginTransaction();
+        long offset = send(producer, "ledger", 10)
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .offset();
+        var consumer = consumer(Listener.OPEN, "blocked", "isolation.level=read_committed");
+        consumer.subscribe(List.of("ledger"));
+        awaitStall(
+                () -> poll(consumer),
+                "open transaction",
+                "offset " + offset + " of ledger-0",
+                "transactional id forgotten");
+    }
+
+    @Test
+    void aConsumerRetriesOneRecordForever() throws Exception {
+        TAP.restart(SLOW_MOTION);
+        send(producer(Listener.OPEN), "poison", 10).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        var consumer = consumer(Listener.OPEN, "retries", "group.protocol=consumer", "auto.offset.reset=earliest");
+        consumer.subscribe(List.of("poison"));
+        awaitStall(
+                () -> consumer.poll(Duration.ofMillis(50))
+                        .partitions()
+                        .forEach(partition -> consumer.seek(partition, 0)),
+                "the same records",
+                "offset 0 of poison-0");
+    }
+
+    /** Accepts any rank, because slow motion also makes responses look slow. */
+    private static void awaitStall(Runnable step, String... phrases) {
+        assertTrue(
+                await(() -> {
+                    step.run();
+                    return new Findings(TAP.bytes())
+                            .messages().stream()
+                                    .anyMatch(text -> Stream.of(phrases).allMatch(text::contains));
+                }),
+                () -> "timed out waiting for " + List.of(phrases) + " in " + new Findings(TAP.bytes()).messages());
     }
 
     @Test

@@ -24,11 +24,11 @@ final class TcpTap implements AutoCloseable {
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private final long start = System.nanoTime();
     private TestCapture capture = new TestCapture();
-    private int speedup = 1;
+    private double speedup = 1;
     private volatile boolean dropsResponses;
 
     /** Starts a capture whose timestamps are divided by {@code speedup}, so that the pauses of a busy machine are no slow responses. */
-    synchronized void restart(int speedup) {
+    synchronized void restart(double speedup) {
         this.speedup = speedup;
         capture = new TestCapture();
         dropsResponses = false;
@@ -109,7 +109,7 @@ final class TcpTap implements AutoCloseable {
     }
 
     private long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / speedup;
+        return (long) ((double) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / speedup);
     }
 
     private static void startThread(Runnable task) {
