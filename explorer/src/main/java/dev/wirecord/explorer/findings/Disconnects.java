@@ -10,7 +10,10 @@ import dev.wirecord.explorer.inspect.LruMap;
 import dev.wirecord.explorer.inspect.Problem;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds the requests that a broker rejects by closing the connection: without authentication, malformed, too large, or of a removed
@@ -85,8 +88,10 @@ final class Disconnects {
         for (Problem problem : exchange.details().problems()) {
             ConnectionEvent event = switch (problem.kind()) {
                 case TRUNCATED_RESPONSE -> insideResponses.remove(exchange.connection());
-                case TRUNCATED_REQUEST ->
-                    exchange.details().latency().isEmpty() ? insideRequests.remove(exchange.connection()) : null;
+                case TRUNCATED_REQUEST -> {
+                    ConnectionEvent inside = insideRequests.remove(exchange.connection());
+                    yield exchange.details().latency().isEmpty() ? inside : null;
+                }
                 default -> null;
             };
             if (event != null) {
@@ -174,6 +179,7 @@ final class Disconnects {
                             "Upgrade the client if the broker runs Kafka 4. Otherwise check whether the listener requires SASL."));
         }
         others.byKey().forEach((broker, tally) -> findings.add(closedForOtherReason(broker, tally)));
+        reportWithoutExchange(findings);
         for (Tally tally : incompleteResponses.byKey().values()) {
             if (tally.count() >= MIN_INCOMPLETE_RESPONSES) {
                 findings.add(new Finding(
@@ -192,6 +198,24 @@ final class Disconnects {
                     "The decoded messages show the invalid field.",
                     tally,
                     Evidence.of(tally).trees()));
+        }
+    }
+
+    /** Adds the requests that have no exchange, because they exceed the reader's frame limit. That is also the brokers' default. */
+    private void reportWithoutExchange(List<Finding> findings) {
+        Map<String, List<ConnectionEvent>> byBroker = insideRequests.values().stream()
+                .filter(event -> event.message().startsWith("connection closed by the broker"))
+                .collect(Collectors.groupingBy(ConnectionEvent::broker, TreeMap::new, Collectors.toList()));
+        for (List<ConnectionEvent> events : byBroker.values()) {
+            Tally tally = new Tally();
+            events.forEach(tally::add);
+            findings.add(new Finding(
+                    Finding.Kind.DISCONNECTED,
+                    "Connection closed by " + tally.where() + " inside a request from " + tally.who()
+                            + ". Incomplete frame: " + events.get(0).message() + ".",
+                    "Compare the size with socket.request.max.bytes and the limit of any proxy.",
+                    tally,
+                    new Evidence().brokers(tally).errors()));
         }
     }
 

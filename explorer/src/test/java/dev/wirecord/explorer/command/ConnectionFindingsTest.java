@@ -195,6 +195,14 @@ class ConnectionFindingsTest {
     }
 
     @Test
+    void aBrokerDisconnectsInsideARequestAboveItsDefaultLimit() {
+        start("shop", 2).request(10, 9, produce()).declareSize(150_000_000).send(11, false, TestCapture.RESET);
+        capture.findings()
+                .assertFirst("DISCONNECTED", "of 150000000 bytes of a request", "socket.request.max.bytes")
+                .assertEvidence("150000000");
+    }
+
+    @Test
     void aSizeThatTheBrokerAcceptsIsNotBlamed() {
         start("shop", 2)
                 .call(5, 6, 9, produce().setTransactionalId("x".repeat(900)), produced(0, Errors.NONE))

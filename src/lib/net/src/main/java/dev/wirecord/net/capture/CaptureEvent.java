@@ -55,7 +55,7 @@ public final class CaptureEvent {
         TLS_ALERT,
         /** The broker responded to a plaintext request with a TLS record, as a TLS listener does. */
         TLS_RESPONSE,
-        /** One side closed or reset the connection before the client had sent all of a request. Precedes the request's exchange. */
+        /** One side closed or reset the connection before the client had sent all of a request. Precedes the request's exchange, unless the request exceeds the frame limit. */
         CLOSED_INSIDE_REQUEST,
         /** One side closed or reset the connection before the broker had sent all of a response. Precedes the response's exchange. */
         CLOSED_INSIDE_RESPONSE

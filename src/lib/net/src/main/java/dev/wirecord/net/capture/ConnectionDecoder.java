@@ -202,6 +202,7 @@ final class ConnectionDecoder {
 
     private void frame(int side, Chunk chunk, CaptureTime now) {
         KafkaDirection direction = directions[side];
+        direction.end = Math.max(direction.end, chunk.end());
         Chunk rest = direction.assembler == null ? chunk : direction.assembler.accept(chunk);
         if (rest == null) {
             return;
@@ -276,7 +277,14 @@ final class ConnectionDecoder {
         directions[side].stopSearch();
         directions[side].assembler = new FrameAssembler(
                 side == client ? matcher::request : (frame, time, ack) -> receiver.response(frame, time),
-                matcher::invalidSize);
+                (size, rest, time) -> {
+                    receiver.invalidSize(time);
+                    // Only a header shows that the four bytes are a size, and not part of a secret.
+                    if (side == client && checks.isOversizedRequest(size, rest.bytes())) {
+                        directions[side].oversizedBytes = Integer.BYTES + (long) size;
+                        directions[side].oversizedStart = rest.offset() - Integer.BYTES;
+                    }
+                });
     }
 
     void onTimer(CaptureTime now) {
@@ -291,13 +299,18 @@ final class ConnectionDecoder {
     /** Reports the frames that were still being sent when one side closed the connection. */
     void reportIncompleteFrames(int closer, Instant time) {
         for (int side = 0; side < 2; side++) {
-            FrameAssembler assembler = directions[side].assembler;
-            if (matcher != null && assembler != null && assembler.frameBytes() > 0) {
+            KafkaDirection direction = directions[side];
+            long size = direction.oversizedBytes;
+            long sent = size == 0 ? 0 : direction.end - direction.oversizedStart;
+            if (sent >= size && direction.assembler != null) {
+                size = direction.assembler.frameBytes();
+                sent = direction.assembler.sentBytes();
+            }
+            if (matcher != null && sent < size) {
                 String detail = "connection closed by the " + (closer == client ? "client" : "broker") + " after "
-                        + assembler.sentBytes() + " of " + assembler.frameBytes() + " bytes of a "
-                        + (side == client ? "request" : "response");
+                        + sent + " of " + size + " bytes of a " + (side == client ? "request" : "response");
                 Kind kind = side == client ? Kind.CLOSED_INSIDE_REQUEST : Kind.CLOSED_INSIDE_RESPONSE;
-                matcher.report(kind, time, detail, assembler.frameBytes());
+                matcher.report(kind, time, detail, size);
             }
         }
     }

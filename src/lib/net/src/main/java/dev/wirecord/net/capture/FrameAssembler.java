@@ -3,7 +3,6 @@ package dev.wirecord.net.capture;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Splits a stream into frames, starting at a frame boundary. Missing bytes inside a frame cost only the rest of that frame. */
@@ -31,8 +30,19 @@ final class FrameAssembler {
         boolean frame(ByteBuffer frame, Instant time, int ack);
     }
 
+    /** Takes a size prefix that is out of range. */
+    interface InvalidSizeListener {
+
+        /**
+         * Takes the size prefix.
+         *
+         * @param rest the bytes that follow it in its packet
+         */
+        void accept(int size, Chunk rest, Instant time);
+    }
+
     private final Receiver receiver;
-    private final Consumer<Instant> onInvalidSize;
+    private final InvalidSizeListener onInvalidSize;
     private int size;
 
     /** The number of bytes of the current frame that have passed, including missing ones. */
@@ -43,7 +53,7 @@ final class FrameAssembler {
     private int ack;
     private Instant time = Instant.MIN;
 
-    FrameAssembler(Receiver receiver, Consumer<Instant> onInvalidSize) {
+    FrameAssembler(Receiver receiver, InvalidSizeListener onInvalidSize) {
         this.onInvalidSize = onInvalidSize;
         this.receiver = receiver;
     }
@@ -72,7 +82,9 @@ final class FrameAssembler {
                 ack = passed == 0 ? chunk.segment().ack() : ack;
                 size = (size << Byte.SIZE) | (bytes.get(at++) & 0xff);
                 if (++passed == Integer.BYTES && !start(bytes.limit() - at)) {
-                    return chunk.slice(chunk.offset() + at, chunk.end());
+                    Chunk rest = chunk.slice(chunk.offset() + at, chunk.end());
+                    onInvalidSize.accept(size, rest, time);
+                    return rest;
                 }
             } else {
                 int length = Math.min(bytes.limit() - at, remaining());
@@ -99,7 +111,6 @@ final class FrameAssembler {
 
     private boolean start(int available) {
         if (size < 0 || size > FrameChecks.MAX_FRAME_BYTES) {
-            onInvalidSize.accept(time);
             return false;
         }
         frame = new byte[Integer.BYTES + Math.min(size, Math.max(available, INITIAL_CAPACITY))];

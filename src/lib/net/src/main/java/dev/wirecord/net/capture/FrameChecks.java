@@ -109,6 +109,16 @@ final class FrameChecks {
                 && (apiKey(bytes, at) != ApiKeys.PRODUCE || isProduceStart(bytes, at));
     }
 
+    /** Returns whether a size prefix above the limit is followed by what can be the start of a request. */
+    boolean isOversizedRequest(int size, ByteBuffer rest) {
+        if (size <= MAX_FRAME_BYTES || rest.remaining() < REQUEST_HEADER - Integer.BYTES) {
+            return false;
+        }
+        ByteBuffer atLimit = ByteBuffer.allocate(Integer.BYTES + rest.remaining());
+        return isRequestStart(
+                atLimit.putInt(MAX_FRAME_BYTES).put(rest.duplicate()).flip(), 0);
+    }
+
     /** Checks acks, timeout and topic count as far as they are there, because any length followed by zeros is a Produce v0 header. */
     private static boolean isProduceStart(ByteBuffer bytes, int at) {
         int version = bytes.getShort(at + 6);

@@ -22,6 +22,15 @@ final class KafkaDirection {
     /** The offset of the connection's first byte, if the handshake was captured. */
     long origin = Long.MIN_VALUE;
 
+    /** The size of the last request above the frame limit, with its size prefix; 0 if there was none. */
+    long oversizedBytes;
+
+    /** The offset of that request's first byte. */
+    long oversizedStart;
+
+    /** The offset after the last byte that was sent. */
+    long end = Long.MIN_VALUE;
+
     /** The length of the current gap, which is reported before the next captured bytes. */
     private long gapBytes;
 
