@@ -3,6 +3,7 @@ package dev.wirecord.net.raw;
 import static org.apache.kafka.common.protocol.ApiKeys.ALTER_SHARE_GROUP_OFFSETS;
 import static org.apache.kafka.common.protocol.ApiKeys.DELETE_SHARE_GROUP_OFFSETS;
 import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS;
+import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_FETCH;
 import static org.apache.kafka.common.protocol.ApiKeys.SHARE_ACKNOWLEDGE;
 import static org.apache.kafka.common.protocol.ApiKeys.SHARE_FETCH;
 import static org.apache.kafka.common.protocol.ApiKeys.SHARE_GROUP_DESCRIBE;
@@ -29,7 +30,8 @@ final class ShareScenarios {
                     SHARE_FETCH,
                     SHARE_ACKNOWLEDGE,
                     ALTER_SHARE_GROUP_OFFSETS,
-                    DESCRIBE_SHARE_GROUP_OFFSETS));
+                    DESCRIBE_SHARE_GROUP_OFFSETS),
+            new Scenario("share group offset fetch", ShareScenarios::offsetFetch, OFFSET_FETCH));
 
     private ShareScenarios() {}
 
@@ -42,6 +44,19 @@ final class ShareScenarios {
                 DESCRIBE_SHARE_GROUP_OFFSETS,
                 "{groups: [{group_id: '$n', topics: [{topic_name: '$n', partitions: [0]}]}]}");
         s.send(DELETE_SHARE_GROUP_OFFSETS, "{group_id: '$n', topics: [{topic_name: '$n'}]}");
+    }
+
+    /** Tools list all groups, and then fetch the committed offsets of each. */
+    private static void offsetFetch(Session s) throws Exception {
+        s.createTopic(1);
+        s.send(
+                SHARE_GROUP_HEARTBEAT,
+                "{group_id: '$n', member_id: 'member', member_epoch: 0, subscribed_topic_names: ['$n-unknown']}");
+        String group = "group_id: '$n', topics: [{name: '$n', partition_indexes: [0]}]";
+        s.send(OFFSET_FETCH, "{" + group + ", groups: [{" + group + "}]}");
+        if (s.version(OFFSET_FETCH) >= 2) {
+            s.send(OFFSET_FETCH, "{group_id: '$n', topics: null, groups: [{group_id: '$n', topics: null}]}");
+        }
     }
 
     /** Covers the versions of the share APIs. ShareGroupsAgreeTest compares their behavior in depth. */

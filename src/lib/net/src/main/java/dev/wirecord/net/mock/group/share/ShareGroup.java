@@ -302,7 +302,7 @@ public final class ShareGroup implements Group {
 
     @Override
     public void admitFetch(Identity client) {
-        throw rejection();
+        // Kafka treats it like a group that does not exist, which has no offsets.
     }
 
     @Override
