@@ -7,6 +7,7 @@ import static org.apache.kafka.common.protocol.ApiKeys.ALTER_USER_SCRAM_CREDENTI
 import static org.apache.kafka.common.protocol.ApiKeys.API_VERSIONS;
 import static org.apache.kafka.common.protocol.ApiKeys.CREATE_ACLS;
 import static org.apache.kafka.common.protocol.ApiKeys.CREATE_DELEGATION_TOKEN;
+import static org.apache.kafka.common.protocol.ApiKeys.CREATE_TOPICS;
 import static org.apache.kafka.common.protocol.ApiKeys.DELETE_ACLS;
 import static org.apache.kafka.common.protocol.ApiKeys.DELETE_SHARE_GROUP_STATE;
 import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_ACLS;
@@ -43,6 +44,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class AdminScenarios {
 
     static final List<Scenario> ALL = List.of(
+            new Scenario("boolean configs", AdminScenarios::booleanConfigs, INCREMENTAL_ALTER_CONFIGS),
             new Scenario("api versions", AdminScenarios::apiVersions, API_VERSIONS),
             new Scenario("cluster", AdminScenarios::cluster, DESCRIBE_CLUSTER, DESCRIBE_QUORUM),
             new Scenario(
@@ -121,6 +123,25 @@ final class AdminScenarios {
                 "{topic_name: '__cluster_metadata', partitions: [{partition_index: 1}]}")) {
             s.send(DESCRIBE_QUORUM, "{topics: [" + topics + "]}");
         }
+    }
+
+    private static void booleanConfigs(Session s) throws Exception {
+        String topic =
+                "{topics: [{name: '$n', num_partitions: 1, replication_factor: 1, configs: [{name: 'preallocate', value: '%s'}]}]}";
+        s.send(CREATE_TOPICS, topic.formatted("Yes"));
+        Session.removeIf(
+                s.send(CREATE_TOPICS, topic.formatted("False")).at("/topics/0/configs"),
+                config -> !config.path("name").asText().equals("preallocate"));
+        String group = "resource_type: 32, resource_name: '$n'";
+        s.awaitMetadata();
+        s.send(INCREMENTAL_ALTER_CONFIGS, """
+                {resources: [{%s, configs: [{name: 'unclean.leader.election.enable', value: ' TRUE '}]},
+                             {%s, configs: [{name: 'share.renew.acknowledge.enable', value: 'fAlSe'}]}]}""".formatted(TOPIC, group));
+        s.awaitMetadata();
+        s.send(DESCRIBE_CONFIGS, """
+                {include_synonyms: true,
+                 resources: [{%s, configuration_keys: ['preallocate', 'unclean.leader.election.enable']},
+                             {%s, configuration_keys: ['share.renew.acknowledge.enable']}]}""".formatted(TOPIC, group));
     }
 
     private static void configs(Session s) throws Exception {

@@ -6,6 +6,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +69,16 @@ public record ConfigDefinition(
     /** Returns whether a value is valid. */
     boolean accepts(String value) {
         return switch (type) {
-            case BOOLEAN -> value.equals("true") || value.equals("false");
+            case BOOLEAN -> Set.of("true", "false").contains(normalize(value));
             case STRING -> allowed.isEmpty() || allowed.contains(value);
             case LIST -> allowed.isEmpty() || allowed.containsAll(elements(value));
             case SHORT, INT, LONG, DOUBLE -> allowed.isEmpty() ? isNumber(value) : allowed.contains(value);
         };
+    }
+
+    /** Returns a value as Kafka parses and describes it: a boolean is trimmed and in lower case. */
+    String normalize(String value) {
+        return type == ConfigType.BOOLEAN ? value.trim().toLowerCase(Locale.ROOT) : value;
     }
 
     /** Describes the valid values, for an error message. */

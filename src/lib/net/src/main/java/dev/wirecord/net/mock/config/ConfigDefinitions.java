@@ -41,7 +41,8 @@ public final class ConfigDefinitions {
     /** Returns the effective value of a config that always has one. */
     public String value(Map<String, String> own, String name) {
         String value = own.get(name);
-        return value == null ? requireNonNull(find(name).defaultValue(), name) : value;
+        ConfigDefinition definition = find(name);
+        return value == null ? requireNonNull(definition.defaultValue(), name) : definition.normalize(value);
     }
 
     /**

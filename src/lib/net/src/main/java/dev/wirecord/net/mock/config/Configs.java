@@ -106,7 +106,7 @@ public final class Configs implements ApiHandler {
         List<Setting.Origin> synonyms = request.includeSynonyms() ? setting.origins() : List.of();
         return new DescribeConfigsResponse_DescribeConfigsResourceResultBuilder()
                 .name(setting.definition().name())
-                .value(setting.value())
+                .value(normalize(setting, setting.value()))
                 .readOnly(setting.isReadOnly())
                 .configSource(setting.source())
                 .configType(setting.definition().type().id())
@@ -115,11 +115,15 @@ public final class Configs implements ApiHandler {
                 .synonyms(synonyms.stream()
                         .map(origin -> new DescribeConfigsResponse_DescribeConfigsSynonymBuilder()
                                 .name(origin.name())
-                                .value(origin.value())
+                                .value(normalize(setting, origin.value()))
                                 .source(origin.source())
                                 .build())
                         .toList())
                 .build();
+    }
+
+    private static @Nullable String normalize(Setting setting, @Nullable String value) {
+        return value == null ? null : setting.definition().normalize(value);
     }
 
     private IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request, MockRequestContext context) {

@@ -2,7 +2,6 @@ package dev.wirecord.net.mock.config;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,8 +53,7 @@ public final class StaticConfig {
                         .findFirst())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "broker config " + name + " is not supported by the mock" + hint(name, topicConfigs)));
-        String normalized =
-                definition.type() == ConfigType.BOOLEAN ? value.strip().toLowerCase(Locale.ROOT) : value.strip();
+        String normalized = definition.normalize(value.strip());
         if (!definition.accepts(normalized)) {
             throw new IllegalArgumentException(
                     name + " must be " + definition.expected() + ", but was \"" + value + "\"");

@@ -131,8 +131,7 @@ public final class TopicConfigDefinitions {
                 Long.parseLong(ALL.value(configs, "message.timestamp.before.max.ms")),
                 Long.parseLong(ALL.value(configs, "message.timestamp.after.max.ms")),
                 Integer.parseInt(ALL.value(configs, "min.insync.replicas")),
-                Boolean.parseBoolean(
-                        ALL.value(configs, "unclean.leader.election.enable").trim()),
+                Boolean.parseBoolean(ALL.value(configs, "unclean.leader.election.enable")),
                 retentionMs(configs),
                 Long.parseLong(ALL.value(configs, "retention.bytes")));
     }
