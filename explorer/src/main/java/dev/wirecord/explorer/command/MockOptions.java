@@ -42,6 +42,12 @@ final class MockOptions {
             description = "The number of brokers. Default: ${DEFAULT-VALUE}.")
     int brokers;
 
+    @Option(
+            names = "--first-broker-id",
+            paramLabel = "N",
+            description = "The id of the first broker; the others have the next ids. Default: 1.")
+    @Nullable Integer firstBrokerId;
+
     @Option(names = "--partitions", paramLabel = "N", description = "The default number of partitions. Default: 1.")
     @Nullable Integer partitions;
 

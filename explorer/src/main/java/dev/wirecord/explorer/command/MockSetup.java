@@ -85,6 +85,7 @@ final class MockSetup {
     }
 
     private void cluster() {
+        set("--first-broker-id", flags.firstBrokerId, builder::firstBrokerId);
         set("--partitions", flags.partitions, builder::partitions);
         set("--max-stored-bytes", flags.maxStoredBytes, builder::maxStoredBytes);
         set("--release", flags.release, builder::release);

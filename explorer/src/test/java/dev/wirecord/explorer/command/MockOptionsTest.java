@@ -108,6 +108,14 @@ class MockOptionsTest {
     }
 
     @Test
+    void brokerIdsCanStartAtZero() throws Exception {
+        try (RunningCommand mock = start("--first-broker-id 0 --topic a");
+                KafkaProducer<String, String> producer = producer(mock.await(START))) {
+            assertEquals(0, producer.partitionsFor("a").get(0).leader().id());
+        }
+    }
+
+    @Test
     void limitsApplyAndAFullMockWarnsOnce() throws Exception {
         try (RunningCommand mock = start("--max-stored-bytes 100 --config message.max.bytes=1000"
                         + " --config num.partitions=2 --topic t");
@@ -203,6 +211,7 @@ class MockOptionsTest {
                 "--advertised-host localhost:9092 | without scheme and port",
                 "--advertised-host PLAINTEXT://localhost | without scheme and port",
                 "--advertised-host [::1]:9092 | without scheme and port",
+                "--first-broker-id -1 | --first-broker-id -1: ",
                 "--release 99 | --release 99: ",
                 "--config message.max.bytes | --config must be NAME=VALUE",
                 "--config no.such=1 | no.such",

@@ -52,7 +52,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.IntStream;
 
 /**
  * An in-memory Kafka cluster for tests. Unmodified clients work with it, and it starts in milliseconds. Rules take precedence over its built-in handling, for fault injection.
@@ -89,6 +88,7 @@ public final class MockBroker implements ScriptedBroker {
 
     MockBroker(MockBrokerBuilder options) throws IOException {
         cluster = new Cluster(options.isStrict());
+        List<Integer> brokerIds = options.brokerIds();
         StaticConfig config = options.staticConfig();
         Connections connections = new Connections();
         topics = new Topics(cluster, new Storage(options.maxStoredBytes(), this::warn));
@@ -145,14 +145,14 @@ public final class MockBroker implements ScriptedBroker {
         ports = new BrokerPorts(
                 dispatcher,
                 options.listener(),
-                options.brokers(),
+                brokerIds,
                 options.authenticators(),
                 apis,
                 cluster.id(),
                 options.release(),
                 connections,
                 lock);
-        lock.run(() -> IntStream.rangeClosed(1, options.brokers()).forEach(this::run));
+        lock.run(() -> brokerIds.forEach(this::run));
     }
 
     /**

@@ -19,11 +19,13 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class MockBrokerBuilder {
     private static final String MAX_IDLE_MS = "connections.max.idle.ms";
 
     private int brokers = 1;
+    private int firstBrokerId = 1;
     private int partitions = 1;
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
@@ -59,8 +62,15 @@ public final class MockBrokerBuilder {
 
     MockBrokerBuilder() {}
 
-    int brokers() {
-        return brokers;
+    /** Returns the ids of all brokers, in ascending order. */
+    List<Integer> brokerIds() {
+        if (firstBrokerId > Integer.MAX_VALUE - (brokers - 1)) {
+            throw new IllegalArgumentException("the first of " + brokers + " broker ids must be at most "
+                    + (Integer.MAX_VALUE - (brokers - 1)) + ", but was " + firstBrokerId);
+        }
+        return IntStream.range(0, brokers)
+                .mapToObj(index -> firstBrokerId + index)
+                .toList();
     }
 
     int partitions() {
@@ -133,14 +143,27 @@ public final class MockBrokerBuilder {
         values.putAll(configs);
         StaticConfig config = new StaticConfig(values);
         if (!configs.isEmpty()) {
-            config.requireConsistent(brokers);
+            config.requireConsistent(brokers, firstBrokerId);
         }
         return config;
     }
 
-    /** Sets the number of brokers; 1 by default. Broker ids start at 1. */
+    /** Sets the number of brokers; 1 by default. */
     public MockBrokerBuilder brokers(int count) {
         brokers = requirePositive(count, "brokers");
+        return this;
+    }
+
+    /**
+     * Sets the id of the first broker; 1 by default. The others get the following ids.
+     *
+     * @throws IllegalArgumentException if the id is negative
+     */
+    public MockBrokerBuilder firstBrokerId(int id) {
+        if (id < 0) {
+            throw new IllegalArgumentException("firstBrokerId must not be negative, but was " + id);
+        }
+        firstBrokerId = id;
         return this;
     }
 
@@ -171,8 +194,8 @@ public final class MockBrokerBuilder {
      * Turns off conveniences that can hide bugs; false by default. In a strict cluster, as in Kafka:
      *
      * <ul>
-     *   <li>Topics start on different brokers: the first on broker 2, and each further one on the next running broker. {@link
-     *       MockBroker#reset} starts over. Otherwise broker 1 leads partition 0 of every topic.
+     *   <li>Topics start on different brokers: the first on the second broker, and each further one on the next running broker.
+     *       {@link MockBroker#reset} starts over. Otherwise the first broker leads partition 0 of every topic.
      *   <li>Internal topics such as {@code __consumer_offsets} are created and listed once a client needs their coordinator, and
      *       the leaders of their partitions are the coordinators.
      *   <li>Auto-creation is {@linkplain #delayAutoCreation delayed}, unless that is set to false. The FindCoordinator request that
@@ -203,6 +226,7 @@ public final class MockBrokerBuilder {
      *   <li>{@code num.partitions} and {@code auto.create.topics.enable}, which are the same as {@link #partitions(int)} and
      *       {@link #autoCreateTopics}, and {@code default.replication.factor} (by default 3, or the number of brokers if that is
      *       lower)
+     *   <li>{@code node.id} and {@code broker.id} of a single broker, which are the same as {@link #firstBrokerId}
      *   <li>the broker defaults of topic configs, such as {@code message.max.bytes} and {@code log.retention.ms}, also in
      *       hours or minutes where Kafka has such a config
      *   <li>the partition count, replication factor, segment size and {@code min.isr} of the internal topics, such as {@code
@@ -225,6 +249,10 @@ public final class MockBrokerBuilder {
         switch (name) {
             case "num.partitions" -> partitions = Integer.parseInt(parsed);
             case "auto.create.topics.enable" -> createsOnDemand = Boolean.parseBoolean(parsed);
+            case "node.id", "broker.id" -> {
+                firstBrokerId = Integer.parseInt(parsed);
+                configs.put(name, parsed);
+            }
             case MAX_REQUEST_BYTES -> maxRequestBytes(Integer.parseInt(parsed));
             case MAX_IDLE_MS -> {
                 // Kafka disables the timeout for a negative value.
@@ -403,7 +431,8 @@ public final class MockBrokerBuilder {
     /**
      * Starts the cluster.
      *
-     * @throws IllegalArgumentException if {@linkplain #config configs} contradict each other or the number of brokers
+     * @throws IllegalArgumentException if {@linkplain #config configs} contradict each other or the number of brokers, or a broker
+     *     id would overflow
      * @throws IllegalStateException if client certificates are required without TLS
      * @throws UncheckedIOException if an address cannot be bound
      */

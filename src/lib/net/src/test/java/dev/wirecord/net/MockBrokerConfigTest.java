@@ -265,7 +265,7 @@ class MockBrokerConfigTest {
     @Test
     void aNodeIdIsRejectedForSeveralBrokers() {
         assertEquals(
-                "node.id must not be set for 2 brokers, which the mock numbers from 1",
+                "node.id must not be set for 2 brokers; use firstBrokerId(..) or --first-broker-id",
                 assertThrows(
                                 IllegalArgumentException.class,
                                 builder(Map.of("node.id", "1")).brokers(2)::start)
@@ -384,7 +384,7 @@ class MockBrokerConfigTest {
             delete.topic.enable | false | delete.topic.enable must be true, but was "false": the mock always deletes topics; inject TOPIC_DELETION_DISABLED with a rule
             log.retention.check.interval.ms | 100 | log.retention.check.interval.ms must be at least 300000, but was "100": the mock applies retention only in MockBroker.advance; call that instead
             group.coordinator.rebalance.protocols | classic | group.coordinator.rebalance.protocols must be classic,consumer or classic,consumer,share, but was "classic": the mock always has these protocols, and no streams groups; choose one with group.protocol on the client
-            node.id | 0 | node.id must be 1, but was "0": the mock numbers its brokers from 1; remove the config
+            broker.id | -1 | broker.id must be at least 0, but was "-1": the mock does not generate broker ids; remove the config
             offsets.topic.replication.factor | 3 | offsets.topic.replication.factor must be at most the number of brokers (1), but was 3
             offsets.topic.replication.factor | 32768 | offsets.topic.replication.factor must be an integer from 1 to 32767, but was "32768"
             max.message.bytes | 2 | broker config max.message.bytes is not supported by the mock; use message.max.bytes

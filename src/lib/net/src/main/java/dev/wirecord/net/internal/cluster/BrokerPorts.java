@@ -29,15 +29,14 @@ import java.util.stream.Collectors;
 public final class BrokerPorts {
 
     private final Dispatcher dispatcher;
+    private final List<Integer> brokers;
     private final List<BrokerPort> ports = new ArrayList<>();
 
-    /**
-     * Binds a port for each broker. Broker ids start at 1.
-     */
+    /** Binds a port for each broker id, in their order. */
     public BrokerPorts(
             Dispatcher dispatcher,
             ListenerConfig listener,
-            int brokers,
+            List<Integer> brokers,
             Supplier<ServerAuthenticator> authenticators,
             Apis apis,
             String clusterId,
@@ -46,11 +45,11 @@ public final class BrokerPorts {
             ClusterLock lock)
             throws IOException {
         this.dispatcher = dispatcher;
+        this.brokers = List.copyOf(brokers);
         VersionCap cap = VersionCap.ofMock(release, dispatcher.registry());
         RejectionLog rejections = new RejectionLog(dispatcher.registry());
         try {
-            while (ports.size() < brokers) {
-                int id = ports.size() + 1;
+            for (int id : brokers) {
                 Fallback fallback = new BrokerFallback(id, clusterId, apis, dispatcher, cap);
                 OfferedVersions offered =
                         new OfferedVersions(dispatcher, authenticators.get().apis(), fallback, Map.of(), cap);
@@ -87,7 +86,7 @@ public final class BrokerPorts {
     }
 
     private BrokerPort port(int broker) {
-        return ports.get(broker - 1);
+        return ports.get(brokers.indexOf(broker));
     }
 
     /** Returns the node that is advertised to clients. */

@@ -75,11 +75,11 @@ public final class StaticConfig {
     }
 
     /**
-     * Checks that the configs do not contradict each other or the cluster size.
+     * Checks that the configs do not contradict each other or the brokers.
      *
      * @throws IllegalArgumentException if they do
      */
-    public void requireConsistent(int brokers) {
+    public void requireConsistent(int brokers, int firstBrokerId) {
         for (String name : REPLICATION_FACTORS) {
             if (values.containsKey(name) && intValue(name) > brokers) {
                 throw new IllegalArgumentException(
@@ -88,8 +88,12 @@ public final class StaticConfig {
         }
         for (String name : List.of("node.id", "broker.id")) {
             if (values.containsKey(name) && brokers > 1) {
+                throw new IllegalArgumentException(name + " must not be set for " + brokers
+                        + " brokers; use firstBrokerId(..) or --first-broker-id");
+            }
+            if (values.containsKey(name) && intValue(name) != firstBrokerId) {
                 throw new IllegalArgumentException(
-                        name + " must not be set for " + brokers + " brokers, which the mock numbers from 1");
+                        name + " must be the id of the broker (" + firstBrokerId + "), but was " + intValue(name));
             }
         }
         for (String name : List.of("log.retention.hours", "log.retention.minutes")) {

@@ -51,15 +51,13 @@ final class UnsupportedConfigs {
                     "it moves leaders only on request; use MockTopic.moveLeader or ElectLeaders"),
             new Reason("confluent\\..*|(kafka\\.)?metrics?\\.reporters", "it loads no plugins; remove the config"));
 
-    private static final String IDS = "numbers its brokers from 1; remove the config";
-
     private static final List<Restriction> RESTRICTIONS = List.of(
             only("authorizer.class.name", "", "does not enforce ACLs; inject authorization errors with rules"),
             only(
                     "auto.leader.rebalance.enable",
                     "false",
                     "moves leaders only on request; use MockTopic.moveLeader or ElectLeaders"),
-            only("broker.id", "1", IDS),
+            atLeast("broker.id", 0, "does not generate broker ids; remove the config"),
             only("delete.topic.enable", "true", "always deletes topics; inject TOPIC_DELETION_DISABLED with a rule"),
             only("fetch.max.bytes", "57671680", "has a fixed limit; set fetch.max.bytes on the consumer"),
             only(
@@ -78,7 +76,6 @@ final class UnsupportedConfigs {
                     "log.retention.check.interval.ms",
                     300_000,
                     "applies retention only in MockBroker.advance; call that instead"),
-            only("node.id", "1", IDS),
             only(
                     "offset.metadata.max.bytes",
                     "4096",

@@ -70,7 +70,7 @@ public final class Placement {
             throw new ApiErrorException(
                     KafkaError.INVALID_PARTITIONS, "partition count must be at least 1, but was " + count);
         }
-        // The first topic skips broker 1, which is also the first bootstrap address and the controller.
+        // The first topic skips the first broker, which is also the first bootstrap address and the controller.
         long first = cluster.isStrict() ? placed + 1 : 0;
         if (!isTrial) {
             placed++;

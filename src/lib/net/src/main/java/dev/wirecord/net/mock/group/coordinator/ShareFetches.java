@@ -190,6 +190,8 @@ final class ShareFetches implements Handlers {
                                 .build())
                         .toList())
                 .nodeEndpoints(found.values().stream()
+                        // The leader id is 0 by default, which can be the id of a broker.
+                        .filter(data -> data.errorCode() == KafkaError.NOT_LEADER_OR_FOLLOWER.code())
                         .map(data -> data.currentLeader().leaderId())
                         .distinct()
                         .flatMap(leader -> access.cluster().running(leader).stream())
