@@ -66,6 +66,11 @@ final class MockOptions {
     boolean strict;
 
     @Option(
+            names = "--store-acls",
+            description = "Let clients create, describe and delete ACLs. They are not enforced.")
+    boolean storeAcls;
+
+    @Option(
             names = "--config",
             paramLabel = "NAME=VALUE",
             description = "Set a broker config, such as message.max.bytes. Can be repeated.")

@@ -94,6 +94,7 @@ final class MockSetup {
                 "--delay-auto-creation has no effect with --no-auto-create");
         builder.autoCreateTopics(!flags.noAutoCreate)
                 .strict(flags.strict)
+                .storeAcls(flags.storeAcls)
                 .delayAutoCreation(flags.delayAutoCreation || flags.strict);
         for (String config : flags.configs) {
             int equals = config.indexOf('=');

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -112,6 +113,17 @@ class MockOptionsTest {
         try (RunningCommand mock = start("--first-broker-id 0 --topic a");
                 KafkaProducer<String, String> producer = producer(mock.await(START))) {
             assertEquals(0, producer.partitionsFor("a").get(0).leader().id());
+        }
+    }
+
+    @Test
+    void aclsCanBeEnabled() throws Exception {
+        try (RunningCommand mock = start("--store-acls");
+                Admin admin = Admin.create(Map.of("bootstrap.servers", mock.await(START)))) {
+            assertEquals(
+                    List.of(),
+                    List.copyOf(
+                            admin.describeAcls(AclBindingFilter.ANY).values().get()));
         }
     }
 

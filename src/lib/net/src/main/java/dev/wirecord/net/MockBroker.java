@@ -15,10 +15,11 @@ import dev.wirecord.net.mock.ClusterLock;
 import dev.wirecord.net.mock.Connections;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.Coordinators;
+import dev.wirecord.net.mock.admin.Acls;
+import dev.wirecord.net.mock.admin.DelegationTokens;
 import dev.wirecord.net.mock.admin.Quorum;
 import dev.wirecord.net.mock.admin.Quotas;
 import dev.wirecord.net.mock.admin.ScramCredentials;
-import dev.wirecord.net.mock.admin.Security;
 import dev.wirecord.net.mock.config.BrokerConfigs;
 import dev.wirecord.net.mock.config.ClientMetrics;
 import dev.wirecord.net.mock.config.Configs;
@@ -127,7 +128,8 @@ public final class MockBroker implements ScriptedBroker {
                 new Quorum(cluster),
                 new Quotas(),
                 new ScramCredentials(),
-                new Security(),
+                new Acls(options.storesAcls()),
+                new DelegationTokens(),
                 new PartitionListing(topics),
                 new TransactionCoordinator(cluster, topics, transactions, config),
                 new TransactionListing(cluster, clock, transactions),
@@ -315,7 +317,7 @@ public final class MockBroker implements ScriptedBroker {
     }
 
     /**
-     * Removes all rules, exchanges, topics, groups and transactions and starts all brokers, so that the next test finds a new
+     * Removes all rules, exchanges, topics, groups, transactions and ACLs and starts all brokers, so that the next test finds a new
      * cluster. Close all clients first: those that keep running have offsets, partition counts and producer ids that no longer
      * exist, so they can skip or repeat records, or hang. Use {@link #clear} with them.
      */

@@ -47,6 +47,7 @@ public final class MockBrokerBuilder {
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
     private boolean isStrict;
+    private boolean storesAcls;
     private @Nullable Boolean delaysAutoCreation;
     private ReleaseCap release = ReleaseCap.DEFAULT;
     private final Map<String, String> configs = new HashMap<>();
@@ -87,6 +88,10 @@ public final class MockBrokerBuilder {
 
     boolean delaysAutoCreation() {
         return delaysAutoCreation == null ? isStrict : delaysAutoCreation;
+    }
+
+    boolean storesAcls() {
+        return storesAcls;
     }
 
     ReleaseCap release() {
@@ -208,6 +213,16 @@ public final class MockBrokerBuilder {
      */
     public MockBrokerBuilder strict(boolean enabled) {
         isStrict = enabled;
+        return this;
+    }
+
+    /**
+     * Sets whether clients can create, describe and delete ACLs. They are <em>not enforced</em>: every client may still do
+     * everything, so inject authorization errors with rules. False by default, when the ACL APIs respond with SECURITY_DISABLED,
+     * like a broker without an authorizer.
+     */
+    public MockBrokerBuilder storeAcls(boolean enabled) {
+        storesAcls = enabled;
         return this;
     }
 

@@ -19,7 +19,9 @@ public final class ClusterComparison {
             // fetch.
             "broker.heartbeat.interval.ms", "200",
             "replica.fetch.wait.max.ms", "100",
-            "replica.fetch.backoff.ms", "100");
+            "replica.fetch.backoff.ms", "100",
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:ANONYMOUS");
 
     private interface Step {
         void run(ClusterScenario scenario) throws Exception;
@@ -30,6 +32,7 @@ public final class ClusterComparison {
 
     private ClusterComparison(ClusterPair clusters) {
         topics = new ReplicatedTopics(clusters);
+        scenarios.add(new AclScenario(clusters));
         scenarios.addAll(new CoordinatorScenarios(clusters, topics).all());
         scenarios.addAll(new ReplicationScenarios(clusters, topics).all());
     }

@@ -115,7 +115,11 @@ final class ClusterPair implements Closeable {
     /** Starts a mock with as many brokers as the real cluster, whose ids must count from 1. */
     ClusterPair(List<KafkaBroker> brokers) {
         this.brokers = brokers;
-        mockBroker = MockBroker.builder().brokers(brokers.size()).strict(true).start();
+        mockBroker = MockBroker.builder()
+                .brokers(brokers.size())
+                .strict(true)
+                .storeAcls(true)
+                .start();
         real = new Side(brokers.stream().map(KafkaBroker::bootstrapServers).toList());
         mock = new Side(List.of(mockBroker.address().split(",", -1)));
         for (int broker = 1; broker <= brokers.size(); broker++) {

@@ -52,7 +52,10 @@ final class UnsupportedConfigs {
             new Reason("confluent\\..*|(kafka\\.)?metrics?\\.reporters", "it loads no plugins; remove the config"));
 
     private static final List<Restriction> RESTRICTIONS = List.of(
-            only("authorizer.class.name", "", "does not enforce ACLs; inject authorization errors with rules"),
+            only(
+                    "authorizer.class.name",
+                    "",
+                    "does not enforce ACLs; use storeAcls(..) or --store-acls for the ACL APIs, and inject authorization errors with rules"),
             only(
                     "auto.leader.rebalance.enable",
                     "false",
