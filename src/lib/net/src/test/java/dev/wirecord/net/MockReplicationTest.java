@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,11 +28,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replication as Kafka's clients and the test API see it. {@code raw.ClusterComparison} compares the responses with Kafka's. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -59,6 +63,37 @@ class MockReplicationTest {
 
             assertEquals("hidden", Await.records(consumer, 1).get(0).value());
             assertEquals(List.of("hidden"), values(topic));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyInStrictModeAnAcknowledgementFailsAfterALeaderMove(boolean isStrict) throws Exception {
+        try (MockBroker kafka = start(isStrict);
+                KafkaConnection client = MockRequests.connect(kafka, 1, "client")) {
+            MockTopic topic = create(kafka, List.of(1, 2), Map.of()).produce("key", "held");
+            MockGroup group = kafka.group("workers").configure(Map.of("share.auto.offset.reset", "earliest"));
+            kafka.moveGroup("workers", 1);
+            UUID topicId = client.send(MockRequests.autoCreate("orders"))
+                    .get()
+                    .topics()
+                    .get(0)
+                    .topicId();
+            client.send(MockRequests.joinShareGroup("workers", "member", "orders"))
+                    .get();
+            client.send(MockRequests.shareFetch("workers", "member", topicId)).get();
+
+            topic.moveLeader(0, 2);
+            topic.moveLeader(0, 1);
+            var response = client.send(MockRequests.accept("workers", "member", topicId, 1))
+                    .get();
+
+            assertEquals(
+                    (isStrict ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE).code(),
+                    response.responses().get(0).partitions().get(0).errorCode());
+            assertEquals(
+                    isStrict ? List.of() : List.of(new MockDelivery(0, 0, 1, MockDelivery.State.ACCEPTED)),
+                    group.deliveries("orders"));
         }
     }
 

@@ -27,6 +27,11 @@ import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
+import dev.wirecord.kafka.ShareAcknowledgeRequest;
+import dev.wirecord.kafka.ShareAcknowledgeRequestBuilder;
+import dev.wirecord.kafka.ShareAcknowledgeRequest_AcknowledgePartitionBuilder;
+import dev.wirecord.kafka.ShareAcknowledgeRequest_AcknowledgeTopicBuilder;
+import dev.wirecord.kafka.ShareAcknowledgeRequest_AcknowledgementBatchBuilder;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.kafka.ShareFetchRequestBuilder;
 import dev.wirecord.kafka.ShareFetchRequest_FetchPartitionBuilder;
@@ -63,6 +68,7 @@ final class MockRequests {
             Map.entry(ConsumerGroupHeartbeatRequest.class, 1),
             Map.entry(ShareGroupHeartbeatRequest.class, 1),
             Map.entry(ShareFetchRequest.class, 1),
+            Map.entry(ShareAcknowledgeRequest.class, 1),
             Map.entry(InitProducerIdRequest.class, 4),
             Map.entry(TxnOffsetCommitRequest.class, 5),
             Map.entry(EndTxnRequest.class, 5),
@@ -184,6 +190,24 @@ final class MockRequests {
                 .topics(List.of(new ShareFetchRequest_FetchTopicBuilder()
                         .topicId(topicId)
                         .partitions(List.of(new ShareFetchRequest_FetchPartitionBuilder().build()))
+                        .build()))
+                .build();
+    }
+
+    /** Accepts the record at offset 0. */
+    static ShareAcknowledgeRequest accept(String group, String member, UUID topicId, int sessionEpoch) {
+        var batch = new ShareAcknowledgeRequest_AcknowledgementBatchBuilder()
+                .acknowledgeTypes(List.of((byte) 1))
+                .build();
+        return new ShareAcknowledgeRequestBuilder()
+                .groupId(group)
+                .memberId(member)
+                .shareSessionEpoch(sessionEpoch)
+                .topics(List.of(new ShareAcknowledgeRequest_AcknowledgeTopicBuilder()
+                        .topicId(topicId)
+                        .partitions(List.of(new ShareAcknowledgeRequest_AcknowledgePartitionBuilder()
+                                .acknowledgementBatches(List.of(batch))
+                                .build()))
                         .build()))
                 .build();
     }

@@ -176,6 +176,11 @@ final class ClusterPair implements Closeable {
         compare(broker, api, version, request, ClusterPair::isSuccess);
     }
 
+    /** Compares the responses to a request that cannot be repeated even after an error, such as one in a share session. */
+    void writeOnce(int broker, ApiKeys api, String request) throws Exception {
+        compare(broker, api, api.latestVersion(false), request, response -> true);
+    }
+
     private void compare(int broker, ApiKeys api, int version, String request, Predicate<JsonNode> isFinal)
             throws Exception {
         ObjectNode ofMock = mock.send(broker, api, version, request);

@@ -7,7 +7,9 @@ import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_GROUPS;
 import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS;
 import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_TRANSACTIONS;
 import static org.apache.kafka.common.protocol.ApiKeys.END_TXN;
+import static org.apache.kafka.common.protocol.ApiKeys.FETCH;
 import static org.apache.kafka.common.protocol.ApiKeys.FIND_COORDINATOR;
+import static org.apache.kafka.common.protocol.ApiKeys.INCREMENTAL_ALTER_CONFIGS;
 import static org.apache.kafka.common.protocol.ApiKeys.INIT_PRODUCER_ID;
 import static org.apache.kafka.common.protocol.ApiKeys.LIST_GROUPS;
 import static org.apache.kafka.common.protocol.ApiKeys.LIST_TRANSACTIONS;
@@ -15,10 +17,13 @@ import static org.apache.kafka.common.protocol.ApiKeys.METADATA;
 import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_COMMIT;
 import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_FETCH;
 import static org.apache.kafka.common.protocol.ApiKeys.PRODUCE;
+import static org.apache.kafka.common.protocol.ApiKeys.SHARE_ACKNOWLEDGE;
 import static org.apache.kafka.common.protocol.ApiKeys.SHARE_FETCH;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.common.ElectionType;
 
 /** Scenarios about groups and transactions, whose coordinator is broker 2, then broker 3, and then broker 1. */
 final class CoordinatorScenarios {
@@ -36,7 +41,7 @@ final class CoordinatorScenarios {
     }
 
     List<ClusterScenario> all() {
-        return List.of(new Failover(), new DelayedMarker(), new ShareGroupUnderMinIsr());
+        return List.of(new Failover(), new DelayedMarker(), new ShareGroupUnderMinIsr(), new ShareLeaderMove());
     }
 
     private final class Failover implements ClusterScenario {
@@ -176,6 +181,82 @@ final class CoordinatorScenarios {
             for (int broker : clusters.running()) {
                 clusters.write(broker, SHARE_FETCH, fetch);
             }
+        }
+    }
+
+    /** A member holds records while their leader moves from a running broker, and again while it stops. */
+    private final class ShareLeaderMove implements ClusterScenario {
+
+        private static final String TOPIC = "share-moved";
+        private static final String GROUP_ID = "group_id: '" + TOPIC + "'";
+
+        @Override
+        public void beforeStopping() throws Exception {
+            topics.createWithRecord(TOPIC, List.of(3, 2, 1), Map.of());
+            // Until then a new leader would not know that the record is committed.
+            clusters.read(2, FETCH, "{topics: [{topic: '" + TOPIC + "', partitions: [{}]}]}");
+            clusters.capture("moved", 1, METADATA, "{topics: [{name: '" + TOPIC + "'}]}", "/topics/0/topic_id");
+            clusters.write(
+                    2,
+                    ALTER_SHARE_GROUP_OFFSETS,
+                    "{%s, topics: [{topic_name: '%s', partitions: [{start_offset: 0}]}]}".formatted(GROUP_ID, TOPIC));
+            // The locks must outlast the steps on a slow machine.
+            clusters.write(
+                    1,
+                    INCREMENTAL_ALTER_CONFIGS,
+                    "{resources: [{resource_type: 32, resource_name: '%s', configs: [{name: 'share.record.lock.duration.ms', value: '60000'}]}]}"
+                            .formatted(TOPIC));
+            clusters.awaitMetadata();
+            fetch(3, 0);
+            acknowledge(3, 1, 0, AcknowledgeType.RELEASE);
+            fetch(3, 2);
+
+            topics.reassign(TOPIC, "[2, 1, 3]");
+            topics.elect(TOPIC, ElectionType.PREFERRED);
+            clusters.awaitMetadata();
+
+            acknowledge(3, 3, 0, AcknowledgeType.ACCEPT);
+            fetch(3, 4);
+            // The new leader has a session, but has not loaded the share-partition.
+            clusters.write(2, SHARE_FETCH, request(0, "topics: []"));
+            acknowledge(2, 1, 0, AcknowledgeType.ACCEPT);
+            fetch(2, 2);
+            // Closing the session on the old leader does not release the record.
+            clusters.write(3, SHARE_ACKNOWLEDGE, request(-1, "topics: []"));
+            acknowledge(2, 3, 0, AcknowledgeType.ACCEPT);
+            topics.produce(2, TOPIC, ReplicatedTopics.ACKS_ALL);
+            fetch(2, 4);
+        }
+
+        @Override
+        public void afterStopping2() throws Exception {
+            fetch(1, 0);
+            acknowledge(1, 1, 1, AcknowledgeType.ACCEPT);
+        }
+
+        private void fetch(int broker, int epoch) throws Exception {
+            clusters.writeOnce(
+                    broker,
+                    SHARE_FETCH,
+                    request(
+                            epoch,
+                            "max_wait_ms: 30000, min_bytes: 1, max_records: 10, batch_size: 10, topics: [{topic_id: '$moved', partitions: [{}]}]"));
+        }
+
+        private void acknowledge(int broker, int epoch, long offset, AcknowledgeType type) throws Exception {
+            String batch =
+                    "{first_offset: %d, last_offset: %d, acknowledge_types: [%d]}".formatted(offset, offset, type.id);
+            clusters.writeOnce(
+                    broker,
+                    SHARE_ACKNOWLEDGE,
+                    request(
+                            epoch,
+                            "topics: [{topic_id: '$moved', partitions: [{acknowledgement_batches: [" + batch
+                                    + "]}]}]"));
+        }
+
+        private static String request(int epoch, String fields) {
+            return "{%s, member_id: 'member', share_session_epoch: %d, %s}".formatted(GROUP_ID, epoch, fields);
         }
     }
 }

@@ -31,6 +31,7 @@ public final class Partition {
     private final Replicas replicas;
     private final ReplicaLogs logs;
     private final Set<Runnable> watchers = new LinkedHashSet<>();
+    private final Set<Runnable> leaderListeners = new LinkedHashSet<>();
     private final Queue<Runnable> delayedWrites = new ArrayDeque<>();
 
     Partition(int index, List<Integer> brokers, Cluster cluster, Storage storage) {
@@ -146,11 +147,16 @@ public final class Partition {
 
     /** Changes the replication state, and brings the logs and waiting requests in line with it. */
     private void change(Runnable change) {
+        int formerLeader = leader().broker();
         change.run();
         // New replicas must have the records before a reassignment makes one of them the leader.
         updateLogs();
         if (replicas.completeReassignment()) {
             updateLogs();
+        }
+        if (leader().broker() != formerLeader) {
+            // A listener can remove itself.
+            List.copyOf(leaderListeners).forEach(Runnable::run);
         }
         if (canCommit()) {
             runDelayedWrites();
@@ -208,6 +214,16 @@ public final class Partition {
     /** Removes a watcher. */
     public void unwatch(Runnable watcher) {
         watchers.remove(watcher);
+    }
+
+    /**
+     * Adds a listener that is called when another broker, or none, becomes the leader.
+     *
+     * @return removes the listener
+     */
+    public Runnable onLeaderChange(Runnable listener) {
+        leaderListeners.add(listener);
+        return () -> leaderListeners.remove(listener);
     }
 
     /** Notifies all watchers. Call it after writing to the log. */

@@ -61,7 +61,7 @@ public final class GroupCoordinator implements ApiHandler {
         ClassicSettings classic = settings.classic();
         OffsetStore store = new OffsetStore(topics, () -> new ClassicGroup(groups, classic));
         ReadableTopics readable = new ReadableTopics(topics);
-        ShareAccess shares = new ShareAccess(groups, shareSessions, settings, topics);
+        ShareAccess shares = new ShareAccess(cluster, groups, shareSessions, settings, topics);
         MixedGroups mixed = new MixedGroups(readable, classic);
         handlers = List.of(
                 new ClassicProtocol(access, classic, mixed),

@@ -2,10 +2,12 @@ package dev.wirecord.net.mock.group.coordinator;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
+import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.Acknowledgement;
 import dev.wirecord.net.mock.group.share.ShareGroup;
+import dev.wirecord.net.mock.group.share.SharePartition;
 import dev.wirecord.net.mock.group.share.ShareSession;
 import dev.wirecord.net.mock.group.share.ShareSessions;
 import dev.wirecord.net.mock.topic.Topics;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The logic shared by ShareFetch and ShareAcknowledge. */
-record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings, Topics topics) {
+record ShareAccess(Cluster cluster, Groups groups, ShareSessions sessions, GroupSettings settings, Topics topics) {
 
     Optional<ShareGroup> lookUp(String groupId) {
         return groups.find(groupId).filter(ShareGroup.class::isInstance).map(ShareGroup.class::cast);
@@ -45,11 +47,19 @@ record ShareAccess(Groups groups, ShareSessions sessions, GroupSettings settings
         }
         return lookUp(session.owner().groupId())
                 .flatMap(group -> group.find(id))
-                .map(records -> records.acknowledge(session.owner().memberId(), batches))
+                .map(records -> acknowledge(session.owner(), records, batches))
                 // If the state was deleted during the session, Kafka fails to persist the acknowledgements.
                 .orElse(
                         session.wasFetched(id)
                                 ? KafkaError.UNKNOWN_SERVER_ERROR
                                 : KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    private KafkaError acknowledge(ShareSessions.Owner owner, SharePartition records, List<Acknowledgement> batches) {
+        if (cluster.isStrict() && !records.isLoadedOn(owner.broker())) {
+            // Not NOT_LEADER_OR_FOLLOWER: Kafka only looks among the share-partitions that the broker has loaded.
+            return KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        return records.acknowledge(owner.memberId(), batches);
     }
 }

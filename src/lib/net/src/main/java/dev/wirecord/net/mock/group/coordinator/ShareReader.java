@@ -83,6 +83,17 @@ final class ShareReader {
                 .records(Records.EMPTY);
     }
 
+    private void load(SharePartition records, Partition partition) {
+        records.load(partition.leader().broker(), partition.onLeaderChange(() -> {
+            records.unload();
+            // Otherwise members keep their records, and can acknowledge them, until the new leader loads the
+            // share-partition.
+            if (shares.cluster().isStrict()) {
+                records.dropLocks();
+            }
+        }));
+    }
+
     /** Returns whole batches to the member, with the ranges of records that it has acquired. */
     private int acquire(
             ShareFetchRequest request,
@@ -94,7 +105,9 @@ final class ShareReader {
         ShareSettings settings = group.settings();
         SharePartition records = group.partition(
                 id, () -> settings.begin(partition.log(), shares.groups().millis()));
-        records.updateLeaderEpoch(partition.leader().epoch());
+        if (!records.isLoadedOn(partition.leader().broker())) {
+            load(records, partition);
+        }
         records.forget(partition.log().startOffset());
         long from = Math.max(records.next(), partition.log().startOffset());
         Optional<Slice> slice = partition.log().read(from, request.maxBytes(), true, settings.readsCommitted());

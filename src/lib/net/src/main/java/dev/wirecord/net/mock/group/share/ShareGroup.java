@@ -200,8 +200,7 @@ public final class ShareGroup implements Group {
 
     /** Resets a share-partition to another start offset, which makes earlier deliveries available again. */
     public void move(TopicIdPartition partition, long start) {
-        close(partition);
-        partitions.put(partition, new SharePartition(timer, settings, start));
+        partition(partition, () -> start).restart(start);
     }
 
     /** Moves the start offset of every initialized share-partition. */

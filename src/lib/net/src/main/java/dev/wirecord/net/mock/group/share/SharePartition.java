@@ -48,7 +48,10 @@ public final class SharePartition {
     private final NavigableMap<Long, SharedRecord> done = new TreeMap<>();
 
     private long start;
-    private int leaderEpoch;
+    private int broker = -1;
+
+    /** Null unless the share-partition is loaded. */
+    private @Nullable Runnable onUnload;
 
     /**
      * Creates a share-partition.
@@ -183,13 +186,36 @@ public final class SharePartition {
     }
 
     /**
-     * Releases all acquired records if the leader has changed. Kafka persists neither their locks nor these deliveries.
+     * Loads the share-partition on the partition's leader, as the first ShareFetch there does.
+     *
+     * @param onUnload runs when it is unloaded or closed
      */
-    public void updateLeaderEpoch(int epoch) {
-        if (epoch == leaderEpoch) {
-            return;
+    public void load(int leader, Runnable onUnload) {
+        dropLocks();
+        broker = leader;
+        this.onUnload = onUnload;
+    }
+
+    /** Unloads the share-partition, because its broker is no longer the leader. */
+    public void unload() {
+        if (onUnload != null) {
+            onUnload.run();
+            onUnload = null;
         }
-        leaderEpoch = epoch;
+    }
+
+    /** Returns whether a broker has loaded the share-partition, and has been the leader ever since. */
+    public boolean isLoadedOn(int candidate) {
+        return onUnload != null && candidate == broker;
+    }
+
+    /** Returns the broker that loaded the share-partition last, and so granted its locks; -1 if none has. */
+    int broker() {
+        return broker;
+    }
+
+    /** Releases all acquired records without counting their delivery. Kafka persists neither, so a new leader has neither. */
+    public void dropLocks() {
         for (Delivery delivery : deliveries.values()) {
             if (delivery.owner != null) {
                 delivery.count--;
@@ -242,8 +268,17 @@ public final class SharePartition {
         }
     }
 
-    /** Cancels the lock timers. */
+    /** Forgets all deliveries, and continues at another start offset. */
+    void restart(long newStart) {
+        dropLocks();
+        deliveries.clear();
+        done.clear();
+        start = newStart;
+    }
+
+    /** Cancels the lock timers, and unloads the share-partition. */
     void close() {
-        deliveries.values().forEach(delivery -> delivery.lock.clear());
+        dropLocks();
+        unload();
     }
 }

@@ -98,7 +98,10 @@ public final class ShareSessions {
         Owner owner = session.owner();
         sessions.remove(owner);
         if (groups.find(owner.groupId()).orElse(null) instanceof ShareGroup group) {
-            session.partitions().forEach(id -> group.find(id).ifPresent(records -> records.release(owner.memberId())));
+            session.partitions().stream()
+                    .flatMap(id -> group.find(id).stream())
+                    .filter(records -> records.broker() == owner.broker())
+                    .forEach(records -> records.release(owner.memberId()));
         }
     }
 
