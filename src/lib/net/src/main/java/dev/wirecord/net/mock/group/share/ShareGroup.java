@@ -109,13 +109,15 @@ public final class ShareGroup implements Group {
         member.topics = now;
         Set<TopicIdPartition> before = member.partitions;
         assignAnew(hasChanged);
+        // A client sends its subscription again after an error, because it may have missed an assignment.
+        boolean isFullRequest = request.subscribedTopicNames() != null;
         member.epoch = epoch;
         member.session.set(settings.get().members().session(), () -> remove(member));
         return new ShareGroupHeartbeatResponseBuilder()
                 .memberId(member.id)
                 .memberEpoch(epoch)
                 .heartbeatIntervalMs((int) settings.get().members().heartbeat().toMillis())
-                .assignment(isJoining || !before.equals(member.partitions) || hasChanged ? assignment(member) : null)
+                .assignment(isFullRequest || !before.equals(member.partitions) ? assignment(member) : null)
                 .build();
     }
 
