@@ -66,6 +66,12 @@ final class MockOptions {
     boolean strict;
 
     @Option(
+            names = "--coordinator-outages",
+            description =
+                    "With --strict, let coordinators fail while their internal topic is below min.insync.replicas.")
+    boolean coordinatorOutages;
+
+    @Option(
             names = "--store-acls",
             description = "Let clients create, describe and delete ACLs. They are not enforced.")
     boolean storeAcls;

@@ -92,8 +92,10 @@ final class MockSetup {
         require(
                 !flags.noAutoCreate || !flags.delayAutoCreation,
                 "--delay-auto-creation has no effect with --no-auto-create");
+        require(flags.strict || !flags.coordinatorOutages, "--coordinator-outages requires --strict");
         builder.autoCreateTopics(!flags.noAutoCreate)
                 .strict(flags.strict)
+                .coordinatorOutages(flags.coordinatorOutages)
                 .storeAcls(flags.storeAcls)
                 .delayAutoCreation(flags.delayAutoCreation || flags.strict);
         for (String config : flags.configs) {

@@ -224,6 +224,7 @@ class MockOptionsTest {
                 "--advertised-host PLAINTEXT://localhost | without scheme and port",
                 "--advertised-host [::1]:9092 | without scheme and port",
                 "--first-broker-id -1 | --first-broker-id -1: ",
+                "--coordinator-outages | --coordinator-outages requires --strict",
                 "--release 99 | --release 99: ",
                 "--config message.max.bytes | --config must be NAME=VALUE",
                 "--config no.such=1 | no.such",

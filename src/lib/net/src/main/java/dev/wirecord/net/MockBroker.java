@@ -94,11 +94,11 @@ public final class MockBroker implements ScriptedBroker {
         Connections connections = new Connections();
         topics = new Topics(cluster, new Storage(options.maxStoredBytes(), this::warn));
         placement = new Placement(cluster, options.partitions(), config.intValue("default.replication.factor"));
-        InternalTopics internalTopics = new InternalTopics(topics, placement, config);
+        InternalTopics internalTopics = new InternalTopics(topics, placement, config, options.hasCoordinatorOutages());
         if (cluster.isStrict()) {
             cluster.coordinateWith(internalTopics);
         }
-        Transactions transactions = new Transactions(topics, clock, lock);
+        Transactions transactions = new Transactions(cluster, topics, clock, lock);
         groups = new GroupCoordinator(cluster, topics, clock, transactions, config, connections);
         behaviours = List.of(
                 new Coordinators(cluster, options.delaysAutoCreation()),

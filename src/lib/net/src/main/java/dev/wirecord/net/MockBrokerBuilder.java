@@ -47,6 +47,7 @@ public final class MockBrokerBuilder {
     private boolean createsOnDemand = true;
     private long maxStoredBytes = 256 * 1024 * 1024;
     private boolean isStrict;
+    private boolean hasCoordinatorOutages;
     private boolean storesAcls;
     private @Nullable Boolean delaysAutoCreation;
     private ReleaseCap release = ReleaseCap.DEFAULT;
@@ -88,6 +89,10 @@ public final class MockBrokerBuilder {
 
     boolean delaysAutoCreation() {
         return delaysAutoCreation == null ? isStrict : delaysAutoCreation;
+    }
+
+    boolean hasCoordinatorOutages() {
+        return hasCoordinatorOutages;
     }
 
     boolean storesAcls() {
@@ -207,12 +212,28 @@ public final class MockBrokerBuilder {
      *       creates an internal topic gets COORDINATOR_NOT_AVAILABLE.
      *   <li>The replicas of a {@linkplain MockBroker#stopBroker stopped} broker lag: they miss the records written meanwhile, which
      *       limits which replica may become the leader.
+     *   <li>Sessions and transactions do not time out while they have no coordinator, and a share partition loses its record locks
+     *       with its leader.
      * </ul>
      *
      * <p>The short heartbeat intervals and the initial rebalance delay of 0 stay; {@link #config} sets them.
      */
     public MockBrokerBuilder strict(boolean enabled) {
         isStrict = enabled;
+        return this;
+    }
+
+    /**
+     * Sets whether the coordinators of a {@linkplain #strict strict} cluster fail while their internal topic is below {@code
+     * min.insync.replicas}, as in Kafka. Offset commits, rebalances, transactions and share acknowledgements then get
+     * COORDINATOR_NOT_AVAILABLE, until enough brokers return. False by default, when a coordinator on a running broker is always
+     * available.
+     *
+     * <p>The minimum is {@code min.insync.replicas} for groups (1 by default), {@code transaction.state.log.min.isr} for
+     * transactions and {@code share.coordinator.state.topic.min.isr} for share partitions (both 2).
+     */
+    public MockBrokerBuilder coordinatorOutages(boolean enabled) {
+        hasCoordinatorOutages = enabled;
         return this;
     }
 
@@ -237,7 +258,7 @@ public final class MockBrokerBuilder {
      *       group.consumer.} or {@code group.share.}, and their bounds, such as {@code group.consumer.min.session.timeout.ms}
      *   <li>{@code record.lock.duration.ms}, {@code delivery.count.limit} and {@code partition.max.record.locks} with the prefix
      *       {@code group.share.}, and their bounds
-     *   <li>{@code transaction.max.timeout.ms}
+     *   <li>{@code transaction.max.timeout.ms}, and {@code offsets.commit.timeout.ms} for {@link #coordinatorOutages}
      *   <li>{@code num.partitions} and {@code auto.create.topics.enable}, which are the same as {@link #partitions(int)} and
      *       {@link #autoCreateTopics}, and {@code default.replication.factor} (by default 3, or the number of brokers if that is
      *       lower)
@@ -448,10 +469,14 @@ public final class MockBrokerBuilder {
      *
      * @throws IllegalArgumentException if {@linkplain #config configs} contradict each other or the number of brokers, or a broker
      *     id would overflow
-     * @throws IllegalStateException if client certificates are required without TLS
+     * @throws IllegalStateException if client certificates are required without TLS, or coordinator outages without
+     *     strict mode
      * @throws UncheckedIOException if an address cannot be bound
      */
     public MockBroker start() {
+        if (hasCoordinatorOutages && !isStrict) {
+            throw new IllegalStateException("coordinatorOutages(true) requires strict(true)");
+        }
         try {
             return new MockBroker(this);
         } catch (IOException e) {

@@ -3,11 +3,13 @@ package dev.wirecord.net.mock;
 import dev.wirecord.codec.KafkaRequest;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** The request handlers, by request type. All are registered before the first request arrives. */
 public final class Apis {
@@ -41,6 +43,25 @@ public final class Apis {
             throw new IllegalStateException("A handler for " + request.getSimpleName() + " is already registered.");
         }
         return this;
+    }
+
+    /** Runs around the handler of a request type. */
+    public interface Interceptor<Q, R> {
+
+        /** Handles a request, for which it calls the handler once, now or later. */
+        CompletionStage<R> handle(Q request, MockRequestContext context, Supplier<CompletionStage<R>> handler);
+    }
+
+    /** Wraps the handler of a request type, which must already be registered. */
+    public <Q extends KafkaRequest<R>, R> void intercept(
+            Class<Q> request, Class<R> response, Interceptor<Q, R> interceptor) {
+        var handler = Objects.requireNonNull(handlers.remove(request), request.getSimpleName());
+        registerDelayed(
+                request,
+                (requested, context) -> interceptor.handle(
+                        requested,
+                        context,
+                        () -> handler.apply(requested, context).thenApply(response::cast)));
     }
 
     /** Returns the request types that have a handler. */

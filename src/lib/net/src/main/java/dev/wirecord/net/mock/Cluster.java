@@ -4,13 +4,15 @@ import dev.wirecord.type.Uuids;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /** The brokers of a cluster, their running state, and the coordinator assignments. */
 public final class Cluster {
@@ -21,6 +23,7 @@ public final class Cluster {
     private final NavigableMap<Integer, Node> nodes = new TreeMap<>();
     private final NavigableMap<Integer, Node> running = new TreeMap<>();
     private final Map<Key, Integer> moved = new HashMap<>();
+    private final Set<BooleanSupplier> watchers = new LinkedHashSet<>();
 
     private final boolean isStrict;
     private StateTopics stateTopics = StateTopics.NONE;
@@ -54,6 +57,7 @@ public final class Cluster {
     public void start(Node node) {
         nodes.put(node.id(), node);
         running.put(node.id(), node);
+        changed();
     }
 
     /** Stops a broker. */
@@ -92,9 +96,9 @@ public final class Cluster {
         if (chosen != null || nodes.isEmpty()) {
             return Optional.ofNullable(chosen);
         }
-        OptionalInt leader = stateTopics.leader(type, name);
-        if (leader.isPresent()) {
-            return running(leader.getAsInt());
+        Optional<StatePartition> partition = stateTopics.partition(type, name);
+        if (partition.isPresent()) {
+            return running(partition.get().leader());
         }
         List<Integer> order = new ArrayList<>(nodes.keySet());
         // When a broker stops, only its own keys move.
@@ -107,9 +111,53 @@ public final class Cluster {
         return coordinator(type, name).filter(node -> node.id() == broker).isPresent();
     }
 
+    /** Returns whether the coordinator for a key can write to its internal topic. Outside strict mode it always can. */
+    public boolean canWrite(Coordination type, String name) {
+        return !isStrict
+                || (coordinator(type, name).isPresent()
+                        && stateTopics
+                                .partition(type, name)
+                                .filter(StatePartition::lacksReplicas)
+                                .isEmpty());
+    }
+
+    /** Runs a task now, or as soon as the coordinator for a key {@linkplain #canWrite can write}. */
+    public void whenWritable(Coordination type, String name, Runnable task) {
+        when(() -> canWrite(type, name), task);
+    }
+
+    /** Runs a task now, or as soon as a condition on the brokers, coordinators or replicas holds. */
+    public void when(BooleanSupplier condition, Runnable task) {
+        watch(() -> {
+            boolean holds = condition.getAsBoolean();
+            if (holds) {
+                task.run();
+            }
+            return holds;
+        });
+    }
+
+    /** Calls a watcher now and after each change of the brokers, coordinators or replicas, until it returns true. */
+    public void watch(BooleanSupplier watcher) {
+        if (!watcher.getAsBoolean()) {
+            watchers.add(watcher);
+        }
+    }
+
+    /** Calls the watchers. Call it after the replicas of a partition have changed. */
+    public void changed() {
+        // A watcher can add others.
+        for (BooleanSupplier watcher : List.copyOf(watchers)) {
+            if (watchers.remove(watcher)) {
+                watch(watcher);
+            }
+        }
+    }
+
     /** Makes a broker the coordinator for a key, for as long as that broker is running. */
     public void moveCoordinator(Coordination type, String name, int broker) {
         moved.put(new Key(type, name), broker);
+        changed();
     }
 
     /** Restores the default coordinator of every key. */

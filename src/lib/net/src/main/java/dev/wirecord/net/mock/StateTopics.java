@@ -1,6 +1,6 @@
 package dev.wirecord.net.mock;
 
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /** The internal topics in which Kafka's coordinators keep their state. */
 public interface StateTopics {
@@ -13,14 +13,14 @@ public interface StateTopics {
         }
 
         @Override
-        public OptionalInt leader(Coordination type, String key) {
-            return OptionalInt.empty();
+        public Optional<StatePartition> partition(Coordination type, String key) {
+            return Optional.empty();
         }
     };
 
     /** Creates the topic of a coordinator type unless it exists, and returns whether it did. */
     boolean create(Coordination type);
 
-    /** Returns the leader of a key's partition, which is -1 if it has none; empty if the topic does not exist. */
-    OptionalInt leader(Coordination type, String key);
+    /** Returns the partition of a key; empty if the topic does not exist. */
+    Optional<StatePartition> partition(Coordination type, String key);
 }

@@ -2,6 +2,7 @@ package dev.wirecord.net.raw;
 
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -9,7 +10,7 @@ import java.util.Map;
 public final class ClusterComparison {
 
     /** The configs that the real brokers need. */
-    public static final Map<String, String> BROKER_CONFIGS = Map.of(
+    public static final Map<String, String> BROKER_CONFIGS = withSessionConfigs(Map.of(
             // The scenarios use old timestamps, so retention would delete their records.
             "log.initial.task.delay.ms", "3600000",
             // By default these two run every five minutes, which may or may not be during the test.
@@ -21,7 +22,10 @@ public final class ClusterComparison {
             "replica.fetch.wait.max.ms", "100",
             "replica.fetch.backoff.ms", "100",
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            "super.users", "User:ANONYMOUS");
+            "super.users", "User:ANONYMOUS",
+            "transaction.state.log.num.partitions", "2",
+            // Each request to a group coordinator below min.insync.replicas takes this long.
+            "offsets.commit.timeout.ms", "2000"));
 
     private interface Step {
         void run(ClusterScenario scenario) throws Exception;
@@ -34,7 +38,14 @@ public final class ClusterComparison {
         topics = new ReplicatedTopics(clusters);
         scenarios.add(new AclScenario(clusters));
         scenarios.addAll(new CoordinatorScenarios(clusters, topics).all());
+        scenarios.addAll(new CoordinatorOutageScenarios(clusters, topics).all());
         scenarios.addAll(new ReplicationScenarios(clusters, topics).all());
+    }
+
+    private static Map<String, String> withSessionConfigs(Map<String, String> configs) {
+        Map<String, String> all = new HashMap<>(configs);
+        all.putAll(ClusterPair.SESSION_CONFIGS);
+        return Map.copyOf(all);
     }
 
     /**

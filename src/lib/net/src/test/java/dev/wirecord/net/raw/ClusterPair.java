@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.MockBrokerBuilder;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import java.io.Closeable;
@@ -30,6 +31,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * mock's.
  */
 final class ClusterPair implements Closeable {
+
+    /** The configs of both clusters with which members outlast all restarts, without heartbeats. */
+    static final Map<String, String> SESSION_CONFIGS = Map.of(
+            "group.consumer.session.timeout.ms", "900000",
+            "group.consumer.max.session.timeout.ms", "900000",
+            "group.share.session.timeout.ms", "900000",
+            "group.share.max.session.timeout.ms", "900000");
 
     /** The fields that deliberately differ with several brokers, with the reason. */
     private static final Map<String, String> KNOWN_DIFFERENCES = Map.of(
@@ -115,11 +123,14 @@ final class ClusterPair implements Closeable {
     /** Starts a mock with as many brokers as the real cluster, whose ids must count from 1. */
     ClusterPair(List<KafkaBroker> brokers) {
         this.brokers = brokers;
-        mockBroker = MockBroker.builder()
+        MockBrokerBuilder builder = MockBroker.builder()
                 .brokers(brokers.size())
                 .strict(true)
+                .coordinatorOutages(true)
                 .storeAcls(true)
-                .start();
+                .config("offsets.commit.timeout.ms", "10");
+        SESSION_CONFIGS.forEach(builder::config);
+        mockBroker = builder.start();
         real = new Side(brokers.stream().map(KafkaBroker::bootstrapServers).toList());
         mock = new Side(List.of(mockBroker.address().split(",", -1)));
         for (int broker = 1; broker <= brokers.size(); broker++) {

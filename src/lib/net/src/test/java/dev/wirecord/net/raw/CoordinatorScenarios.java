@@ -22,6 +22,7 @@ import static org.apache.kafka.common.protocol.ApiKeys.SHARE_FETCH;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.ElectionType;
 
@@ -30,7 +31,7 @@ final class CoordinatorScenarios {
 
     private static final String GROUP = "group";
     private static final String SHARE_GROUP = "share-group";
-    private static final String TRANSACTION = "transaction";
+    static final String TRANSACTION = "transaction";
 
     private final ClusterPair clusters;
     private final ReplicatedTopics topics;
@@ -48,9 +49,9 @@ final class CoordinatorScenarios {
 
         @Override
         public void beforeStopping() throws Exception {
-            placeCoordinator("__consumer_offsets", List.of(2, 3, 1));
-            placeCoordinator("__transaction_state", List.of(2, 3, 1));
-            placeCoordinator("__share_group_state", List.of(1));
+            placeCoordinator("__consumer_offsets", 1, List.of(2, 3, 1));
+            placeCoordinator("__transaction_state", 2, List.of(2, 3, 1));
+            placeCoordinator("__share_group_state", 1, List.of(1));
             topics.create("committed", List.of(1), Map.of());
             clusters.awaitMetadata();
             commitAndCompare(1);
@@ -71,13 +72,16 @@ final class CoordinatorScenarios {
             commitAndCompare(4);
         }
 
-        /** Creates an internal topic with one partition, whose leader is the coordinator of all keys. */
-        private void placeCoordinator(String topic, List<Integer> replicas) throws Exception {
+        /** Creates an internal topic whose partitions have the same leader, which is the coordinator of all keys. */
+        private void placeCoordinator(String topic, int partitions, List<Integer> replicas) throws Exception {
+            List<String> assignments = IntStream.range(0, partitions)
+                    .mapToObj(index -> "{partition_index: %d, broker_ids: %s}".formatted(index, replicas))
+                    .toList();
             clusters.write(
                     1,
                     CREATE_TOPICS,
-                    "{topics: [{name: '%s', num_partitions: -1, replication_factor: -1, assignments: [{broker_ids: %s}]}]}"
-                            .formatted(topic, replicas));
+                    "{topics: [{name: '%s', num_partitions: -1, replication_factor: -1, assignments: %s}]}"
+                            .formatted(topic, assignments));
         }
 
         private void commitAndCompare(int offset) throws Exception {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
@@ -116,13 +117,21 @@ final class BrokerFallback implements Fallback {
             return (replaced.contains(apiKey)
                             ? handleReplaced(apiKey, decoded.body(), context)
                             : apis.handle(decoded.body(), context).orElseThrow())
-                    .thenApply(PipelineResponse.Body::new);
-        } catch (ApiErrorException e) {
-            LOG.log(Level.DEBUG, "Rejected " + request, e);
-            return dispatcher.responses().error(request, e.error()).now();
+                    .<PipelineResponse>thenApply(PipelineResponse.Body::new)
+                    .exceptionallyCompose(failure -> fail(request, failure));
         } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+            return fail(request, e);
         }
+    }
+
+    /** Responds with the error of a rejected request, and passes any other failure on. */
+    private CompletionStage<PipelineResponse> fail(PipelineRequest request, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof ApiErrorException rejection) {
+            LOG.log(Level.DEBUG, "Rejected " + request, rejection);
+            return dispatcher.responses().error(request, rejection.error()).now();
+        }
+        return CompletableFuture.failedFuture(failure);
     }
 
     /** Converts the records of a fork to Kafka's and back, in the nearest version that Kafka 4.4 has. */

@@ -256,6 +256,12 @@ public final class ProduceHandler implements ApiHandler {
         boolean adds = writer.context().version() >= FIRST_THAT_ADDS_PARTITIONS;
         KafkaError error = transactions.admit(
                 writer.transactionalId(), batch.producerId(), batch.producerEpoch(), topic, partition, adds);
+        if (error == KafkaError.COORDINATOR_NOT_AVAILABLE) {
+            // Kafka substitutes an error that every producer retries.
+            throw new ApiErrorException(
+                    KafkaError.NOT_ENOUGH_REPLICAS,
+                    "the transaction coordinator of \"" + writer.transactionalId() + "\" is not available");
+        }
         if (error == KafkaError.CONCURRENT_TRANSACTIONS) {
             // Producers that add partitions themselves would not retry after CONCURRENT_TRANSACTIONS.
             throw new ApiErrorException(

@@ -26,6 +26,15 @@ public final class GroupOffsets {
     /** Creates an empty offset store. */
     public GroupOffsets() {}
 
+    /** Returns an independent copy. */
+    GroupOffsets copy() {
+        GroupOffsets copy = new GroupOffsets();
+        copy.committed.putAll(committed);
+        pending.forEach((producerId, offsets) -> copy.pending.put(producerId, new HashMap<>(offsets)));
+        copy.commits = commits;
+        return copy;
+    }
+
     /** Commits an offset. */
     public void commit(TopicPartition partition, CommittedOffset offset) {
         committed.put(partition, new Commit(commits++, offset));

@@ -3,6 +3,7 @@ package dev.wirecord.net.mock.group;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
+import dev.wirecord.net.mock.Cluster;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -12,25 +13,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** All groups of a cluster with their offsets. */
 public final class Groups implements Timer {
 
+    private final Cluster cluster;
     private final Clock clock;
     private final NavigableMap<String, Group> byId = new TreeMap<>();
     private final Map<String, GroupOffsets> offsets = new TreeMap<>();
+
+    /** The offsets up to the high watermark, of the groups whose later commits may be unreplicated. */
+    private final Map<String, GroupOffsets> checkpoints = new TreeMap<>();
 
     /** Groups that a reset removed while they had members, which have not noticed yet. */
     private final Set<String> forgotten = new HashSet<>();
 
     /** Creates an empty set of groups. */
-    public Groups(Clock clock) {
+    public Groups(Cluster cluster, Clock clock) {
+        this.cluster = cluster;
         this.clock = clock;
     }
 
     /** Returns the cluster's time in epoch milliseconds. */
     public long millis() {
         return clock.millis();
+    }
+
+    /** Returns the timer for the session and rebalance timeouts of a group. */
+    public Timer timer(String groupId) {
+        return cluster.isStrict() ? new CoordinatorTimer(cluster, clock, groupId) : this;
     }
 
     /** Returns the group with this id. */
@@ -74,9 +86,35 @@ public final class Groups implements Timer {
         return offsets.computeIfAbsent(groupId, any -> new GroupOffsets());
     }
 
-    /** Returns the offsets of all groups. */
+    /** Returns the offsets of a group without the commits that wait for replication. */
+    public GroupOffsets replicatedOffsets(String groupId) {
+        return checkpoints.getOrDefault(groupId, offsets(groupId));
+    }
+
+    /** Treats further changes to the offsets of a group as unreplicated, until {@link #endCheckpoint}. */
+    public void checkpoint(String groupId) {
+        checkpoints.computeIfAbsent(groupId, any -> offsets(groupId).copy());
+    }
+
+    /** Keeps the changes since the checkpoint if they have been replicated, and otherwise discards them. */
+    public void endCheckpoint(String groupId, boolean isReplicated) {
+        GroupOffsets checkpoint = checkpoints.remove(groupId);
+        if (checkpoint != null && !isReplicated) {
+            offsets.put(groupId, checkpoint);
+        }
+    }
+
+    /** Applies or discards the pending offsets of a producer whose transaction has ended. */
+    public void endTransaction(String groupId, long producerId, boolean isCommitted) {
+        offsets(groupId).end(producerId, isCommitted);
+        // The checkpoint can still replace the offsets, and the marker is not written again.
+        replicatedOffsets(groupId).end(producerId, isCommitted);
+    }
+
+    /** Returns the offsets of all groups, with their checkpoints. */
     public Collection<GroupOffsets> offsets() {
-        return offsets.values();
+        return Stream.concat(offsets.values().stream(), checkpoints.values().stream())
+                .toList();
     }
 
     /** Deletes a group and its offsets. */
@@ -91,6 +129,7 @@ public final class Groups implements Timer {
     /** Deletes all groups and their offsets. Running members can rejoin. */
     public void clear() {
         offsets.clear();
+        checkpoints.clear();
         byId.forEach((groupId, group) -> {
             if (!group.isEmpty()) {
                 forgotten.add(groupId);

@@ -1,13 +1,13 @@
 package dev.wirecord.net.mock.topic;
 
 import dev.wirecord.net.mock.Coordination;
+import dev.wirecord.net.mock.StatePartition;
 import dev.wirecord.net.mock.StateTopics;
 import dev.wirecord.net.mock.config.StaticConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Creates Kafka's internal topics from the broker configs. They stay empty. */
 public final class InternalTopics implements StateTopics {
@@ -20,9 +20,15 @@ public final class InternalTopics implements StateTopics {
     private final Topics topics;
     private final Placement placement;
     private final StaticConfig config;
+    private final boolean needsMinIsr;
 
-    /** Creates the internal topics of a cluster, none of which exists yet. */
-    public InternalTopics(Topics topics, Placement placement, StaticConfig config) {
+    /**
+     * Creates the internal topics of a cluster, none of which exists yet.
+     *
+     * @param needsMinIsr whether coordinators cannot write below min.insync.replicas
+     */
+    public InternalTopics(Topics topics, Placement placement, StaticConfig config, boolean needsMinIsr) {
+        this.needsMinIsr = needsMinIsr;
         this.topics = topics;
         this.placement = placement;
         this.config = config;
@@ -84,14 +90,20 @@ public final class InternalTopics implements StateTopics {
     }
 
     @Override
-    public OptionalInt leader(Coordination type, String key) {
+    public Optional<StatePartition> partition(Coordination type, String key) {
         Optional<Topic> topic = topics.find(name(type));
         if (topic.isEmpty()) {
-            return OptionalInt.empty();
+            return Optional.empty();
         }
         List<Partition> partitions = topic.get().partitions();
         int hash = key.hashCode();
         int index = hash == Integer.MIN_VALUE ? 0 : Math.abs(hash) % partitions.size();
-        return OptionalInt.of(partitions.get(index).leader().broker());
+        Partition partition = partitions.get(index);
+        return Optional.of(new StatePartition(
+                index,
+                partition.leader().broker(),
+                partition.leaderAge(),
+                partition.replication().inSync(),
+                needsMinIsr && partition.replication().isUnderMinIsr()));
     }
 }

@@ -6,6 +6,7 @@ import dev.wirecord.net.mock.log.LogSettings;
 import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.ReplicaLogs;
 import dev.wirecord.net.mock.log.Storage;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,15 +28,18 @@ public final class Partition {
     public record Leader(int broker, int epoch) {}
 
     private final int index;
+    private final Cluster cluster;
     private final boolean isStrict;
     private final Replicas replicas;
     private final ReplicaLogs logs;
     private final Set<Runnable> watchers = new LinkedHashSet<>();
     private final Set<Runnable> leaderListeners = new LinkedHashSet<>();
     private final Queue<Runnable> delayedWrites = new ArrayDeque<>();
+    private long leaderChangeNanos = System.nanoTime();
 
     Partition(int index, List<Integer> brokers, Cluster cluster, Storage storage) {
         this.index = index;
+        this.cluster = cluster;
         this.isStrict = cluster.isStrict();
         this.replicas = new Replicas(cluster, brokers);
         this.logs = new ReplicaLogs(storage);
@@ -69,6 +73,11 @@ public final class Partition {
     /** Returns the current leader. */
     public Leader leader() {
         return replicas.leader();
+    }
+
+    /** Returns the real time since another broker, or none, became the leader. */
+    Duration leaderAge() {
+        return Duration.ofNanos(System.nanoTime() - leaderChangeNanos);
     }
 
     /**
@@ -155,6 +164,7 @@ public final class Partition {
             updateLogs();
         }
         if (leader().broker() != formerLeader) {
+            leaderChangeNanos = System.nanoTime();
             // A listener can remove itself.
             List.copyOf(leaderListeners).forEach(Runnable::run);
         }
@@ -162,6 +172,7 @@ public final class Partition {
             runDelayedWrites();
         }
         changed();
+        cluster.changed();
     }
 
     private void updateLogs() {
@@ -199,6 +210,7 @@ public final class Partition {
         log().delete();
         replicas.lead(NO_LEADER);
         changed();
+        cluster.changed();
     }
 
     /** Adds a watcher that is called after each append, and each change of the leader or ISR, until it is removed. */

@@ -63,14 +63,19 @@ final class Transaction {
         return state;
     }
 
-    /** Returns whether the transaction has ended, but some of its partitions still lack their marker. */
+    /** Returns whether the transaction has ended, but some of its partitions or groups still lack their marker. */
     boolean isPreparing() {
-        return state != State.ONGOING && !parts.isEmpty();
+        return state != State.ONGOING && !(parts.isEmpty() && groups.isEmpty());
     }
 
     /** Removes a partition from the ended transaction, because it has its marker. */
     void marked(Part part) {
         parts.remove(part);
+    }
+
+    /** Removes a group from the ended transaction, because its coordinator has the marker. */
+    void marked(String group) {
+        groups.remove(group);
     }
 
     long producerId() {
@@ -188,7 +193,7 @@ final class Transaction {
         }
     }
 
-    /** Ends the transaction. It is complete when all its partitions are {@linkplain #marked marked}. */
+    /** Ends the transaction. It is complete when all its partitions and groups have their marker. */
     Outcome end(boolean isCommitted, boolean bumpsEpochs) {
         long writer = producerId;
         short markerEpoch = (short) (bumpsEpochs ? epoch + 1 : epoch);
@@ -200,7 +205,6 @@ final class Transaction {
         Outcome outcome = new Outcome(writer, markerEpoch, isCommitted, Set.copyOf(parts), Set.copyOf(groups));
 
         state = isCommitted ? State.COMMITTED : State.ABORTED;
-        groups.clear();
         return outcome;
     }
 }

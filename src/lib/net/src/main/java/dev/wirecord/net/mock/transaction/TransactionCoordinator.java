@@ -89,7 +89,9 @@ public final class TransactionCoordinator implements ApiHandler {
             error = checkConfigs(request);
         }
         if (error == KafkaError.NONE) {
-            error = initTransactional(transactions.findOrCreate(id), request);
+            error = transactions.canWrite(id)
+                    ? initTransactional(transactions.findOrCreate(id), request)
+                    : KafkaError.COORDINATOR_NOT_AVAILABLE;
         }
         if (error != KafkaError.NONE) {
             return initFailure(error, context);
@@ -238,6 +240,9 @@ public final class TransactionCoordinator implements ApiHandler {
                 transaction.ending(request.producerId(), request.producerEpoch(), request.committed(), bumpsEpochs);
         if (ending.error() == KafkaError.NONE && transaction.isPreparing()) {
             ending = new Transaction.Ending(KafkaError.CONCURRENT_TRANSACTIONS);
+        }
+        if (ending.isDue() && !transactions.canWrite(request.transactionalId())) {
+            ending = new Transaction.Ending(KafkaError.COORDINATOR_NOT_AVAILABLE);
         }
         if (ending.isDue()) {
             transactions.end(transaction, request.committed(), bumpsEpochs);

@@ -3,7 +3,9 @@ package dev.wirecord.net.mock.transaction;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
+import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.ClusterLock;
+import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.OffsetTransactions;
 import dev.wirecord.net.mock.topic.Partition;
 import dev.wirecord.net.mock.topic.Topics;
@@ -24,6 +26,7 @@ public final class Transactions implements OffsetTransactions {
 
     private static final Logger LOG = System.getLogger(Transactions.class.getName());
 
+    private final Cluster cluster;
     private final Topics topics;
     private final Clock clock;
     private final ClusterLock lock;
@@ -32,7 +35,8 @@ public final class Transactions implements OffsetTransactions {
     private long lastProducerId = -1;
 
     /** Creates an empty set of transactions, whose markers go to the given topics. */
-    public Transactions(Topics topics, Clock clock, ClusterLock lock) {
+    public Transactions(Cluster cluster, Topics topics, Clock clock, ClusterLock lock) {
+        this.cluster = cluster;
         this.topics = topics;
         this.clock = clock;
         this.lock = lock;
@@ -117,6 +121,9 @@ public final class Transactions implements OffsetTransactions {
             if (!adds) {
                 return KafkaError.TRANSACTION_ABORTABLE;
             }
+            if (!canWrite(transactionalId)) {
+                return KafkaError.COORDINATOR_NOT_AVAILABLE;
+            }
             boolean isNew = transaction.state() != Transaction.State.ONGOING;
             add.accept(transaction);
             if (isNew) {
@@ -126,34 +133,41 @@ public final class Transactions implements OffsetTransactions {
         return KafkaError.NONE;
     }
 
+    /** Returns whether the coordinator of a transactional id can write to the transaction log. */
+    boolean canWrite(String transactionalId) {
+        return cluster.canWrite(Coordination.TRANSACTION, transactionalId);
+    }
+
     /** Aborts a transaction after its timeout in real time. The cluster's time can go back meanwhile, when it is reset. */
     private void watch(String transactionalId, Transaction transaction) {
         long start = transaction.startTime();
-        Future<?> unused = clock.after(Duration.ofMillis(transaction.timeoutMs()), () -> {
-            if (transaction.equals(byId.get(transactionalId))
-                    && transaction.state() == Transaction.State.ONGOING
-                    && transaction.startTime() == start) {
-                abort(transaction);
-            }
-        });
+        Future<?> unused = clock.after(
+                Duration.ofMillis(transaction.timeoutMs()), () -> abort(transactionalId, transaction, start));
     }
 
     /** Aborts the transactions that have timed out, and fences their producers. */
     private void abortOverdue() {
         long now = clock.millis();
-        for (Transaction transaction : byId.values()) {
+        byId.forEach((transactionalId, transaction) -> {
             if (transaction.state() == Transaction.State.ONGOING
                     && now - transaction.startTime() > transaction.timeoutMs()) {
-                abort(transaction);
+                abort(transactionalId, transaction, transaction.startTime());
             }
-        }
+        });
     }
 
-    private void abort(Transaction transaction) {
-        end(transaction, false, true);
+    /** Aborts the transaction that began at a time as soon as its coordinator can write, unless it has ended by then. */
+    private void abort(String transactionalId, Transaction transaction, long start) {
+        cluster.whenWritable(Coordination.TRANSACTION, transactionalId, () -> {
+            if (transaction.equals(byId.get(transactionalId))
+                    && transaction.state() == Transaction.State.ONGOING
+                    && transaction.startTime() == start) {
+                end(transaction, false, true);
+            }
+        });
     }
 
-    /** Ends a transaction, writes its markers as soon as each partition accepts them, and notifies its groups. */
+    /** Ends a transaction, and writes its markers as soon as each partition and group coordinator accepts them. */
     void end(Transaction transaction, boolean isCommitted, boolean bumpsEpochs) {
         Transaction.Outcome outcome = transaction.end(isCommitted, bumpsEpochs);
         for (Transaction.Part part : outcome.parts()) {
@@ -166,9 +180,12 @@ public final class Transactions implements OffsetTransactions {
                             }),
                             () -> transaction.marked(part));
         }
-        outcome.groups()
-                .forEach(group -> listeners.forEach(
-                        listener -> listener.ended(group, outcome.producerId(), outcome.isCommitted())));
+        for (String group : outcome.groups()) {
+            cluster.whenWritable(Coordination.GROUP, group, () -> {
+                listeners.forEach(listener -> listener.ended(group, outcome.producerId(), outcome.isCommitted()));
+                transaction.marked(group);
+            });
+        }
     }
 
     private void mark(Partition partition, Transaction.Outcome outcome) {

@@ -6,6 +6,11 @@ import dev.wirecord.net.mock.Cluster;
 import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Groups;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
 /** Gives a request access to the groups if it was sent to their coordinator. */
 record Access(Cluster cluster, Groups groups, FencedMembers fencedMembers, Heartbeats heartbeats) {
@@ -28,6 +33,16 @@ record Access(Cluster cluster, Groups groups, FencedMembers fencedMembers, Heart
                     KafkaError.NOT_COORDINATOR, "this broker is not the coordinator of group \"" + groupId + "\"");
         }
         return groups;
+    }
+
+    /** Returns a stage that completes when a condition on the cluster holds, or else with false after a timeout. */
+    CompletionStage<Boolean> await(BooleanSupplier condition, Duration timeout) {
+        CompletableFuture<Boolean> holds = new CompletableFuture<>();
+        cluster.when(() -> holds.isDone() || condition.getAsBoolean(), () -> holds.complete(true));
+        if (!holds.isDone()) {
+            Future<?> unused = groups.after(timeout, () -> holds.complete(false));
+        }
+        return holds;
     }
 
     /** Returns the groups like {@link #require}, and also rejects an empty group id. */

@@ -106,7 +106,7 @@ final class ClassicProtocol implements Handlers {
         if (!request.memberId().isEmpty()) {
             throw new ApiErrorException(KafkaError.UNKNOWN_MEMBER_ID, "the group does not exist");
         }
-        return groups.put(request.groupId(), new ClassicGroup(groups, settings));
+        return groups.put(request.groupId(), new ClassicGroup(groups.timer(request.groupId()), settings));
     }
 
     private static ClassicGroup require(Groups groups, String groupId, KafkaError otherwise) {

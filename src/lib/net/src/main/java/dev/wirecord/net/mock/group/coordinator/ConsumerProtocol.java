@@ -67,7 +67,8 @@ final class ConsumerProtocol implements Handlers {
         if (found.isPresent() && found.get() instanceof ConsumerGroup group) {
             return group;
         }
-        ConsumerGroup group = new ConsumerGroup(groups, () -> settings.consumer(request.groupId()), topics);
+        ConsumerGroup group =
+                new ConsumerGroup(groups.timer(request.groupId()), () -> settings.consumer(request.groupId()), topics);
         if (request.memberEpoch() == 0
                 && found.isPresent()
                 && found.get() instanceof ClassicGroup classic

@@ -52,14 +52,14 @@ public final class GroupCoordinator implements ApiHandler {
             StaticConfig config,
             Connections connections) {
         this.topics = topics;
-        groups = new Groups(clock);
+        groups = new Groups(cluster, clock);
         settings = new GroupSettings(config);
         heartbeats = new Heartbeats(connections);
         shareSessions = new ShareSessions(groups, connections);
         fencedMembers = new FencedMembers(groups);
         Access access = new Access(cluster, groups, fencedMembers, heartbeats);
         ClassicSettings classic = settings.classic();
-        OffsetStore store = new OffsetStore(topics, () -> new ClassicGroup(groups, classic));
+        OffsetStore store = new OffsetStore(topics, groupId -> new ClassicGroup(groups.timer(groupId), classic));
         ReadableTopics readable = new ReadableTopics(topics);
         ShareAccess shares = new ShareAccess(cluster, groups, shareSessions, settings, topics);
         MixedGroups mixed = new MixedGroups(readable, classic);
@@ -78,7 +78,10 @@ public final class GroupCoordinator implements ApiHandler {
                 new ClassicDescriptions(access),
                 new ConsumerDescriptions(access, topics),
                 new ShareDescriptions(access, topics),
-                new StreamsDescriptions());
+                new StreamsDescriptions(),
+                // Last, because they intercept the others.
+                new UnreplicatedWrites(access, config.millis("offsets.commit.timeout.ms")),
+                new ShareStateRetries(access, shares));
         topics.onChange(this::forgetDeleted);
     }
 
@@ -93,7 +96,7 @@ public final class GroupCoordinator implements ApiHandler {
                 .map(group -> new GroupSnapshot(
                         group.state(),
                         group.assignments(),
-                        groups.offsets(groupId).all()));
+                        groups.replicatedOffsets(groupId).all()));
     }
 
     /** Returns the type of each group, by group id. */

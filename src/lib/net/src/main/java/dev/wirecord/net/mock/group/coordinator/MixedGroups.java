@@ -52,7 +52,7 @@ final class MixedGroups {
     /** Adds a consumer group, which is downgraded to a classic group when its last consumer protocol member leaves. */
     ConsumerGroup open(Groups groups, String groupId, ConsumerGroup group) {
         group.onlyClassic(() -> {
-            ClassicGroup successor = new ClassicGroup(groups, settings);
+            ClassicGroup successor = new ClassicGroup(groups.timer(groupId), settings);
             successor.adopt(group.epoch(), group.release());
             groups.put(groupId, successor);
         });

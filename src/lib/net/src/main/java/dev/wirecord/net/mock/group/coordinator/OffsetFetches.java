@@ -124,7 +124,9 @@ final class OffsetFetches implements Handlers {
         int epoch = "".equals(requested.memberId()) ? Math.max(0, requested.memberEpoch()) : requested.memberEpoch();
         groups.find(requested.groupId()).ifPresent(group -> group.admitFetch(new Identity(memberId, null, epoch)));
         Reading reading = new Reading(
-                groups.offsets(requested.groupId()), context.version() >= FIRST_WITH_TOPIC_IDS, requiresStable);
+                requiresStable ? groups.offsets(requested.groupId()) : groups.replicatedOffsets(requested.groupId()),
+                context.version() >= FIRST_WITH_TOPIC_IDS,
+                requiresStable);
         return requested.topics() == null
                 ? all(reading)
                 : requested.topics().stream()

@@ -18,6 +18,7 @@ import dev.wirecord.net.mock.topic.Topics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Validates and stores offset commits, transactional or not. */
@@ -37,9 +38,9 @@ final class OffsetStore {
     record Terms(int version, boolean isTransactional, boolean hasTopicIds, KafkaError unknownGroup) {}
 
     private final Topics topics;
-    private final Supplier<Group> emptyGroup;
+    private final Function<String, Group> emptyGroup;
 
-    OffsetStore(Topics topics, Supplier<Group> emptyGroup) {
+    OffsetStore(Topics topics, Function<String, Group> emptyGroup) {
         this.topics = topics;
         this.emptyGroup = emptyGroup;
     }
@@ -98,7 +99,7 @@ final class OffsetStore {
             if (client.epoch() >= 0) {
                 throw groups.missing(groupId, terms.unknownGroup());
             }
-            return groups.put(groupId, emptyGroup.get());
+            return groups.put(groupId, emptyGroup.apply(groupId));
         });
     }
 

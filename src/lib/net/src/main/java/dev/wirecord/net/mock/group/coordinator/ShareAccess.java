@@ -3,6 +3,7 @@ package dev.wirecord.net.mock.group.coordinator;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Cluster;
+import dev.wirecord.net.mock.Coordination;
 import dev.wirecord.net.mock.group.Groups;
 import dev.wirecord.net.mock.group.consumer.TopicIdPartition;
 import dev.wirecord.net.mock.group.share.Acknowledgement;
@@ -11,6 +12,7 @@ import dev.wirecord.net.mock.group.share.SharePartition;
 import dev.wirecord.net.mock.group.share.ShareSession;
 import dev.wirecord.net.mock.group.share.ShareSessions;
 import dev.wirecord.net.mock.topic.Topics;
+import dev.wirecord.type.Uuids;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +31,10 @@ record ShareAccess(Cluster cluster, Groups groups, ShareSessions sessions, Group
 
     /** Creates an empty share group. */
     ShareGroup create(String groupId) {
-        return groups.put(groupId, new ShareGroup(groups, () -> settings.share(groupId), new ReadableTopics(topics)));
+        return groups.put(
+                groupId,
+                new ShareGroup(
+                        groups.timer(groupId), groups, () -> settings.share(groupId), new ReadableTopics(topics)));
     }
 
     int lockTimeoutMs(ShareSession session) {
@@ -47,7 +52,7 @@ record ShareAccess(Cluster cluster, Groups groups, ShareSessions sessions, Group
         }
         return lookUp(session.owner().groupId())
                 .flatMap(group -> group.find(id))
-                .map(records -> acknowledge(session.owner(), records, batches))
+                .map(records -> acknowledge(session.owner(), id, records, batches))
                 // If the state was deleted during the session, Kafka fails to persist the acknowledgements.
                 .orElse(
                         session.wasFetched(id)
@@ -55,11 +60,20 @@ record ShareAccess(Cluster cluster, Groups groups, ShareSessions sessions, Group
                                 : KafkaError.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private KafkaError acknowledge(ShareSessions.Owner owner, SharePartition records, List<Acknowledgement> batches) {
+    private KafkaError acknowledge(
+            ShareSessions.Owner owner, TopicIdPartition id, SharePartition records, List<Acknowledgement> batches) {
         if (cluster.isStrict() && !records.isLoadedOn(owner.broker())) {
             // Not NOT_LEADER_OR_FOLLOWER: Kafka only looks among the share-partitions that the broker has loaded.
             return KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        return records.acknowledge(owner.memberId(), batches);
+        return canPersist(owner.groupId(), id)
+                ? records.acknowledge(owner.memberId(), batches)
+                : KafkaError.COORDINATOR_NOT_AVAILABLE;
+    }
+
+    /** Returns whether the share coordinator of a share-partition can write its state. */
+    boolean canPersist(String groupId, TopicIdPartition id) {
+        return cluster.canWrite(
+                Coordination.SHARE, groupId + ":" + Uuids.toBase64(id.topicId()) + ":" + id.partition());
     }
 }

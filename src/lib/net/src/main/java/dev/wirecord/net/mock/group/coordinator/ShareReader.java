@@ -106,6 +106,10 @@ final class ShareReader {
         SharePartition records = group.partition(
                 id, () -> settings.begin(partition.log(), shares.groups().millis()));
         if (!records.isLoadedOn(partition.leader().broker())) {
+            // Loading reads the state from the share coordinator, and writes the new leader epoch there.
+            if (!shares.canPersist(request.groupId(), id)) {
+                return 0;
+            }
             load(records, partition);
         }
         records.forget(partition.log().startOffset());

@@ -37,11 +37,7 @@ final class TransactionalCommits implements Handlers {
         this.access = access;
         this.store = store;
         this.transactions = transactions;
-        transactions.onEnd(this::end);
-    }
-
-    private void end(String groupId, long producerId, boolean isCommitted) {
-        access.groups().offsets(groupId).end(producerId, isCommitted);
+        transactions.onEnd(access.groups()::endTransaction);
     }
 
     @Override

@@ -58,7 +58,8 @@ public final class ShareGroup implements Group {
         }
     }
 
-    private final Timer timer;
+    private final Timer sessionTimer;
+    private final Timer lockTimer;
     private final Supplier<ShareSettings> settings;
     private final Supplier<? extends Collection<ReadableTopic>> topics;
     private final Map<String, Member> members = new TreeMap<>();
@@ -71,11 +72,17 @@ public final class ShareGroup implements Group {
     /**
      * Creates an empty group.
      *
+     * @param sessionTimer expires members, which is up to the group coordinator
+     * @param lockTimer expires record locks, which is up to the partition leaders
      * @param topics supplies the current topics
      */
     public ShareGroup(
-            Timer timer, Supplier<ShareSettings> settings, Supplier<? extends Collection<ReadableTopic>> topics) {
-        this.timer = timer;
+            Timer sessionTimer,
+            Timer lockTimer,
+            Supplier<ShareSettings> settings,
+            Supplier<? extends Collection<ReadableTopic>> topics) {
+        this.sessionTimer = sessionTimer;
+        this.lockTimer = lockTimer;
         this.settings = settings;
         this.topics = topics;
     }
@@ -97,7 +104,7 @@ public final class ShareGroup implements Group {
         boolean isNew = isJoining && !members.containsKey(request.memberId());
         Member member = isJoining
                 ? members.computeIfAbsent(
-                        request.memberId(), id -> new Member(id, Client.of(context), new Alarm(timer)))
+                        request.memberId(), id -> new Member(id, Client.of(context), new Alarm(sessionTimer)))
                 : require(request.memberId());
         if (!isJoining && request.memberEpoch() > member.epoch) {
             throw new ApiErrorException(KafkaError.FENCED_MEMBER_EPOCH, "member epoch must be " + member.epoch);
@@ -181,7 +188,7 @@ public final class ShareGroup implements Group {
      * @param begin supplies its start offset
      */
     public SharePartition partition(TopicIdPartition partition, LongSupplier begin) {
-        return partitions.computeIfAbsent(partition, any -> new SharePartition(timer, settings, begin.getAsLong()));
+        return partitions.computeIfAbsent(partition, any -> new SharePartition(lockTimer, settings, begin.getAsLong()));
     }
 
     /** Returns a share-partition if it has been initialized. */

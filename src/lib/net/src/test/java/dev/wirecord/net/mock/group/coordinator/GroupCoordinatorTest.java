@@ -42,7 +42,7 @@ class GroupCoordinatorTest {
             cluster,
             topics,
             clock,
-            new Transactions(topics, clock, lock),
+            new Transactions(cluster, topics, clock, lock),
             new StaticConfig(Map.of()),
             new Connections());
     private final Apis apis = new Apis(lock);
