@@ -32,6 +32,11 @@ class ClientActivityTest {
         }
 
         @Override
+        public boolean isStrict() {
+            return false;
+        }
+
+        @Override
         public boolean hasConnections() {
             return true;
         }

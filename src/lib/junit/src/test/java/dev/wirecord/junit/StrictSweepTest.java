@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -299,6 +300,23 @@ class StrictSweepTest {
         }
     }
 
+    static class OnAStrictMock {
+        @RegisterExtension
+        static final MockBrokerExtension MOCK = new MockBrokerExtension(builder -> builder.strict(true));
+
+        @FaultSweep(quietMillis = 1)
+        @OnlyFaults({})
+        void sharesAsReleased(MockBroker kafka) {
+            new Applications().shareConsumer(kafka);
+        }
+
+        @FaultSweep(strict = true, quietMillis = 1)
+        @OnlyFaults({})
+        void sharesStrictly(MockBroker kafka) {
+            new Applications().shareConsumer(kafka);
+        }
+    }
+
     static class OnlyInTeardown {
         @FaultSweep(strict = true, quietMillis = 1)
         void strict(MockBroker kafka) {}
@@ -318,6 +336,7 @@ class StrictSweepTest {
                 Sweep.parallel(16),
                 selectClass(Applications.class),
                 selectClass(OnASharedMock.class),
+                selectClass(OnAStrictMock.class),
                 selectClass(OnlyInTeardown.class));
     }
 
@@ -333,6 +352,15 @@ class StrictSweepTest {
         assertEquals(Status.FAILED, run.status(), run::toString);
         assertEquals("expected: <[17, 18]> but was: <[17, 17, 18]>", run.causeMessage());
         assertTrue(run.message().contains("group \"shop\" was fenced after its first record of topic \"orders\""));
+    }
+
+    @Test
+    void onlyAStrictSweepMakesShareConsumersLoseTheirRecordLocks() {
+        String move = "ShareFetch #1: leader move";
+
+        assertTrue(sweep.method("sharesStrictly").names().contains(move));
+        assertTrue(sweep.method("sharesAsReleased").names().contains("ShareFetch #1: lost response"));
+        assertFalse(sweep.method("sharesAsReleased").names().contains(move));
     }
 
     @Test

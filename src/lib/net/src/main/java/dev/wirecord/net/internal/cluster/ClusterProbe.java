@@ -31,6 +31,7 @@ public final class ClusterProbe implements MockProbe {
 
     private final Instrumentation instrumentation;
 
+    private final boolean isStrict;
     private final Topics topics;
     private final GroupCoordinator groups;
     private final Connections connections;
@@ -38,6 +39,7 @@ public final class ClusterProbe implements MockProbe {
 
     public ClusterProbe(
             Instrumentation instrumentation,
+            boolean isStrict,
             Topics topics,
             GroupCoordinator groups,
             Connections connections,
@@ -45,6 +47,7 @@ public final class ClusterProbe implements MockProbe {
 
         this.instrumentation = instrumentation;
 
+        this.isStrict = isStrict;
         this.topics = topics;
         this.groups = groups;
         this.connections = connections;
@@ -64,6 +67,11 @@ public final class ClusterProbe implements MockProbe {
     @Override
     public void detach() {
         instrumentation.detach();
+    }
+
+    @Override
+    public boolean isStrict() {
+        return isStrict;
     }
 
     @Override
