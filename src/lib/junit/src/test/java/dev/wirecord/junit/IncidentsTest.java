@@ -3,7 +3,6 @@ package dev.wirecord.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.wirecord.junit.Sweep.Status;
 import dev.wirecord.junit.incidents.Incidents;
@@ -23,8 +22,7 @@ class IncidentsTest {
 
     @BeforeAll
     static void sweepAllApplications() {
-        sweep = Sweep.of(
-                Sweep.parallel(24), selectClass(Incidents.Buggy.class), selectClass(Incidents.Corrected.class));
+        sweep = StrictSweeps.ALL;
     }
 
     private static Sweep of(Class<?> version, String application) {

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import dev.wirecord.junit.PrintedRules.Finding;
@@ -194,12 +193,13 @@ class StrictSweepTest {
         void verifiesBeforeClosing(MockBroker kafka) throws Exception {
             kafka.topic("orders").add("17");
             List<String> handled = new CopyOnWriteArrayList<>();
-            try (var unused = new Listener(kafka, order -> {
+            Listener listener = new Listener(kafka, order -> {
                 if (!handled.isEmpty()) {
                     throw new IllegalStateException("duplicate key");
                 }
                 handled.add(order);
-            })) {
+            });
+            try (listener) {
                 await().atMost(TIMEOUT).dontCatchUncaughtExceptions().until(() -> !handled.isEmpty());
                 kafka.verify();
             }
@@ -332,12 +332,7 @@ class StrictSweepTest {
 
     @BeforeAll
     static void sweepAllApplications() {
-        sweep = Sweep.of(
-                Sweep.parallel(16),
-                selectClass(Applications.class),
-                selectClass(OnASharedMock.class),
-                selectClass(OnAStrictMock.class),
-                selectClass(OnlyInTeardown.class));
+        sweep = StrictSweeps.ALL;
     }
 
     private static Run run(String application, String fault) {
