@@ -58,7 +58,10 @@ final class FaultSweepExtension implements TestTemplateInvocationContextProvider
             return hasFailed(warmUp, context) ? Plan.EMPTY : file.load();
         }
         Optional<Plan> plan = clean.awaitPlan(context.getExecutionMode());
-        plan.ifPresent(file::save);
+        // Without the warm-up run, the test's own clients are unknown, so the invocations would get other numbers.
+        if (warmUp.isSelected()) {
+            plan.ifPresent(file::save);
+        }
         return plan.orElse(Plan.EMPTY);
     }
 
