@@ -279,11 +279,13 @@ class MockAgreesTest {
                 try (KafkaConsumer<String, String> consumer = consumer(servers, Map.of("auto.offset.reset", policy))) {
                     consumer.assign(List.of(partition));
                     consumer.seek(partition, 17);
+                    // The poll that resets the position may or may not also return the record, so wait for the end.
+                    List<Long> offsets = new ArrayList<>();
                     Await.until("the offset reset", () -> {
-                        consumer.poll(Duration.ofMillis(300));
-                        return consumer.position(partition) != 17;
+                        consumer.poll(Duration.ofMillis(300)).forEach(record -> offsets.add(record.offset()));
+                        return consumer.position(partition) == 1;
                     });
-                    seen.add(consumer.position(partition));
+                    seen.add(offsets);
                 } catch (RuntimeException e) {
                     seen.add(error(e));
                 }
