@@ -116,7 +116,8 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         if (!sweep.strict()) {
             text.append("\n  Left out without strict = true: ")
                     .append(sweep.fatalErrors() ? "" : "fatal errors, ")
-                    .append("rebalances, lost acks=1 records, and the checks for stalled groups and missed duplicates");
+                    .append("rebalances, lost acks=1 records, leader moves on a strict mock with a share group,")
+                    .append(" and the checks for stalled groups and missed duplicates");
         }
         if (!withLateRecords.isEmpty()) {
             text.append("\n  Warning: records were written or delivered after the test method returned: ")

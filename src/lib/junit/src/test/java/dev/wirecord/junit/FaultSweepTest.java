@@ -30,6 +30,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** How a sweep behaves in JUnit. Most fixtures send ListGroups, which has exactly one fault. */
 class FaultSweepTest {
 
+    private static final String NOT_STRICT =
+            "  Left out without strict = true: fatal errors, rebalances, lost acks=1 records,"
+                    + " leader moves on a strict mock with a share group, and the checks for stalled groups and missed duplicates\n";
     static final String WARM_UP = "warm-up run";
     static final String CLEAN = "clean run";
     static final String LEADER_MOVE = "Produce #2: leader move";
@@ -214,8 +217,7 @@ class FaultSweepTest {
                 Fault sweep of SweptMethods.sendsLessLater: 1 of 2 faults fired, covering 1 of 1 pairs of API and fault kind per topic
                   1 passed
                   1 never fired: ListGroups #2: lost response
-                  Left out without strict = true: fatal errors, rebalances, lost acks=1 records, and the checks for stalled groups and missed duplicates
-                """, sweep("sendsLessLater").output());
+                """ + NOT_STRICT, sweep("sendsLessLater").output());
         assertEquals(List.of(), sweep("sendsLessLater").containerFailures());
         assertEquals("", sweep("alwaysFails").output());
     }
@@ -274,7 +276,7 @@ class FaultSweepTest {
         assertTrue(reason.startsWith("Beyond maxRuns = 2: Produce outage of responses on orders (1), "), reason);
         assertTrue(reason.endsWith("Set maxRuns = 11 to run them."), reason);
         assertTrue(sweep.output().contains("2 of 11 faults fired, covering 2 of 11 pairs"), sweep::output);
-        assertTrue(sweep.output().contains("  9 left out. " + reason + "\n"), sweep::output);
+        assertTrue(sweep.output().endsWith("  9 left out. " + reason + "\n" + NOT_STRICT), sweep::output);
     }
 
     @Test
@@ -327,6 +329,6 @@ class FaultSweepTest {
 
         assertEquals(List.of(WARM_UP, CLEAN, FIRST), sweep.names(Status.SUCCESSFUL), sweep::toString);
         assertEquals(List.of(SECOND), sweep.names(Status.FAILED));
-        assertTrue(sweep.output().contains("  1 passed\n  1 failed: " + SECOND + "\n"), sweep::output);
+        assertTrue(sweep.output().endsWith("  1 passed\n  1 failed: " + SECOND + "\n" + NOT_STRICT), sweep::output);
     }
 }

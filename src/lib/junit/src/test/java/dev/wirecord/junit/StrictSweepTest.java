@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -106,13 +107,16 @@ class StrictSweepTest {
         @Swept
         @OnlyFaults(UNREPLICATED)
         void trustsOneAck(MockBroker kafka) throws Exception {
+            sendWithOneAck(kafka, offset -> assertEquals(1, offset));
+        }
+
+        void sendWithOneAck(MockBroker kafka, LongConsumer acknowledged) throws Exception {
             try (var producer = producer(kafka, Map.of("acks", "1"))) {
                 kafka.topic("orders").add("16");
                 long offset = producer.send(new ProducerRecord<>("orders", "17"))
                         .get()
                         .offset();
-                // The printed rule acknowledges without an offset.
-                assertTrue(offset <= 1);
+                acknowledged.accept(offset);
                 assertTrue(send(producer, "orders", "18"));
             }
             assertEquals(List.of("16", "17", "18"), values(kafka, "orders"));
@@ -399,7 +403,9 @@ class StrictSweepTest {
     void printedRulesReproduceTheFailures(@TempDir Path directory) throws Exception {
         Applications applications = new Applications();
         List<Finding> findings = List.of(
-                new Finding(run("trustsOneAck", UNREPLICATED), applications::trustsOneAck),
+                // The printed rule acknowledges without the record's offset.
+                new Finding(
+                        run("trustsOneAck", UNREPLICATED), kafka -> applications.sendWithOneAck(kafka, offset -> {})),
                 new Finding(run("commitsOnce", REBALANCE), applications::commitsOnce),
                 new Finding(
                         run("passesItsProducerToTheApplication", FATAL),
