@@ -3,6 +3,7 @@ package dev.wirecord.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.wirecord.junit.Sweep.Status;
 import dev.wirecord.junit.incidents.Incidents;
@@ -22,7 +23,8 @@ class IncidentsTest {
 
     @BeforeAll
     static void sweepAllApplications() {
-        sweep = StrictSweeps.ALL;
+        sweep = Sweep.of(
+                Sweep.parallel(24), selectClass(Incidents.Buggy.class), selectClass(Incidents.Corrected.class));
     }
 
     private static Sweep of(Class<?> version, String application) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import dev.wirecord.junit.PrintedRules.Finding;
@@ -336,7 +337,12 @@ class StrictSweepTest {
 
     @BeforeAll
     static void sweepAllApplications() {
-        sweep = StrictSweeps.ALL;
+        sweep = Sweep.of(
+                Sweep.parallel(16),
+                selectClass(Applications.class),
+                selectClass(OnASharedMock.class),
+                selectClass(OnAStrictMock.class),
+                selectClass(OnlyInTeardown.class));
     }
 
     private static Run run(String application, String fault) {
