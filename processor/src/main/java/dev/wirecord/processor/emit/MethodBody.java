@@ -118,10 +118,6 @@ final class MethodBody {
         code.beginControlFlow(format, args);
     }
 
-    void next(String format, Object... args) {
-        code.nextControlFlow(format, args);
-    }
-
     void end() {
         code.endControlFlow();
     }

@@ -12,10 +12,6 @@ public final class NamesOption {
                     "Write error codes and enumerations by name in JSON; \"wirecord encode\" accepts these names.")
     private boolean names;
 
-    boolean isGiven() {
-        return names;
-    }
-
     public NumbersForm form() {
         return names ? NumbersForm.NAME : NumbersForm.NUMBER;
     }

@@ -16,11 +16,6 @@ public final class Alarm {
         this.timer = timer;
     }
 
-    /** Returns whether a task is scheduled. */
-    public boolean isSet() {
-        return waiting != null;
-    }
-
     /** Schedules a task after a delay, and cancels the previous one. */
     public void set(Duration delay, Runnable task) {
         clear();
