@@ -67,7 +67,7 @@ class ArchitectureTest {
                     "explain", Set.of("codec", "error", "frame", "io", "logical", "record", "schema", "type", "walk")),
             Map.entry("frame", Set.of("codec", "error", "io", "pool", "schema", "type")),
             Map.entry("io", Set.of("error", "record", "type")),
-            Map.entry("logical", Set.of("error", "schema")),
+            Map.entry("logical", Set.of("error", "io", "schema")),
             Map.entry("plan", Set.of("codec", "error", "frame", "io", "schema")),
             Map.entry("pool", Set.of("io")),
             Map.entry("record", Set.of("compression", "error", "io")),

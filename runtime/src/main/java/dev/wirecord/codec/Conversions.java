@@ -2,6 +2,7 @@ package dev.wirecord.codec;
 
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.logical.Placeholders;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.OpenEnum;
 import java.math.BigDecimal;
@@ -24,9 +25,6 @@ import java.util.Set;
  */
 public final class Conversions {
 
-    // Arithmetic on a decimal takes time and memory in proportion to its scale, which four bytes could set to billions.
-    private static final int MAX_SCALE = 10_000;
-    private static final int MAX_UNSCALED_BYTES = 4096;
     private static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_QUOTED_CHARS = 60;
 
@@ -128,13 +126,13 @@ public final class Conversions {
     }
 
     private static void checkDecimal(int scale, byte[] unscaled) {
-        if (scale < -MAX_SCALE || scale > MAX_SCALE) {
-            throw new IllegalArgumentException(
-                    "scale must be from " + -MAX_SCALE + " to " + MAX_SCALE + ", but was " + scale);
+        if (scale < -ValueLimits.MAX_SCALE || scale > ValueLimits.MAX_SCALE) {
+            throw new IllegalArgumentException("scale must be from " + -ValueLimits.MAX_SCALE + " to "
+                    + ValueLimits.MAX_SCALE + ", but was " + scale);
         }
-        if (unscaled.length > MAX_UNSCALED_BYTES) {
-            throw new IllegalArgumentException(
-                    "unscaled value must have at most " + MAX_UNSCALED_BYTES + " bytes, but had " + unscaled.length);
+        if (unscaled.length > ValueLimits.MAX_UNSCALED_BYTES) {
+            throw new IllegalArgumentException("unscaled value must have at most " + ValueLimits.MAX_UNSCALED_BYTES
+                    + " bytes, but had " + unscaled.length);
         }
     }
 

@@ -2,32 +2,27 @@ package dev.wirecord.codec;
 
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
-import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.logical.ValueLimits;
 import java.nio.ByteBuffer;
 
 /** Reads the version-prefixed encoding: an int16 version, then the body and nothing else. */
 final class VersionPrefix {
 
-    // Writers have no element limit, and a stored value must stay readable. The length of the input still bounds every
-    // count, and so the memory.
-    private static final ReadLimits NO_COUNT_LIMITS =
-            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
-
     private VersionPrefix() {}
 
     static <T> T decode(MessageCodec<T> codec, byte[] bytes) {
-        return read(codec, Input.of(bytes, ReadProfile.STRICT, NO_COUNT_LIMITS));
+        return read(codec, Input.of(bytes, ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS));
     }
 
     static <T> T decode(MessageCodec<T> codec, ByteBuffer bytes) {
-        T value = read(codec, Input.of(bytes, ReadProfile.STRICT, NO_COUNT_LIMITS));
+        T value = read(codec, Input.of(bytes, ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS));
         bytes.position(bytes.limit());
         return value;
     }
 
     static <T> T decodeDetached(MessageCodec<T> codec, byte[] bytes, int offset, int length) {
-        return read(codec, Input.detached(bytes, offset, length, NO_COUNT_LIMITS));
+        return read(codec, Input.detached(bytes, offset, length, ValueLimits.NO_COUNT_LIMITS));
     }
 
     private static <T> T read(MessageCodec<T> codec, Input in) {

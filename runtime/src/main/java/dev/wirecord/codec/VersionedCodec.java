@@ -9,6 +9,7 @@ import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.logical.ValueLimits;
 import java.nio.ByteBuffer;
 
 /**
@@ -117,9 +118,7 @@ public final class VersionedCodec<T> {
      * @throws InvalidValueException when no version can carry them
      */
     public T copy(T message) {
-        ReadLimits none =
-                ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
-        return decode(encode(message), ReadProfile.STRICT, none);
+        return decode(encode(message), ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS);
     }
 
     /**

@@ -7,10 +7,6 @@ import java.util.Optional;
 /** Formats the wire values of decimals without {@code BigDecimal}, which is too large for the browser script. */
 public final class DecimalText {
 
-    // The limits of generated codecs.
-    public static final int MAX_SCALE = 10_000;
-    private static final int MAX_UNSCALED_BYTES = 4096;
-
     // Covers the common token amounts with 18 decimal places, which BigDecimal.toString writes with an exponent.
     private static final int MAX_LEADING_ZEROS = 20;
 
@@ -21,7 +17,9 @@ public final class DecimalText {
      * value. Only a negative scale or a very small number gets an exponent.
      */
     public static Optional<String> of(int scale, ByteBuffer unscaled) {
-        if (scale < -MAX_SCALE || scale > MAX_SCALE || unscaled.remaining() > MAX_UNSCALED_BYTES) {
+        if (scale < -ValueLimits.MAX_SCALE
+                || scale > ValueLimits.MAX_SCALE
+                || unscaled.remaining() > ValueLimits.MAX_UNSCALED_BYTES) {
             return Optional.empty();
         }
         byte[] bytes = new byte[unscaled.remaining()];

@@ -7,7 +7,7 @@ import dev.wirecord.explorer.schemas.codec.SchemaCodec;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ReadProfile;
-import dev.wirecord.json.internal.BodyDecoder;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.MessageSchema;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +79,7 @@ public final class ValueSplitter {
     /** Returns the end of the value at an offset, or -1 if it is malformed. */
     private static int endOfValue(SchemaCodec codec, byte[] content, int at) {
         ByteReader in = ByteReader.viewOf(
-                ByteBuffer.wrap(content, at, content.length - at), ReadProfile.STRICT, BodyDecoder.NO_COUNT_LIMITS);
+                ByteBuffer.wrap(content, at, content.length - at), ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS);
         try {
             codec.read(in, in.readInt16());
             return content.length - in.remaining();

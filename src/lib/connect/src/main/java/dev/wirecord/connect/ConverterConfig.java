@@ -6,6 +6,7 @@ import dev.wirecord.json.WirecordJsonException;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.json.internal.WriteRanges;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.file.InvalidPathException;
@@ -33,9 +34,6 @@ final class ConverterConfig {
     private static final String KEEP_UNKNOWN_TAGS = "keep.unknown.tags";
     private static final String SEALED_DISCRIMINATOR = "sealed.discriminator";
     private static final String MAP_FORMAT = "map.format";
-
-    // The limit of the codecs.
-    private static final int MAX_SCALE = 10_000;
 
     private final String prefix;
     private final Map<String, Object> values;
@@ -120,7 +118,7 @@ final class ConverterConfig {
 
     private static void validateScale(String name, Object value) {
         if (value != null) {
-            ConfigDef.Range.between(0, MAX_SCALE).ensureValid(name, value);
+            ConfigDef.Range.between(0, ValueLimits.MAX_SCALE).ensureValid(name, value);
         }
     }
 

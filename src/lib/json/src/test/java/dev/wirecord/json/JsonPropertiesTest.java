@@ -21,6 +21,7 @@ import dev.wirecord.json.internal.JsonWriter;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.StructValues;
 import dev.wirecord.json.internal.VisibleText;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.support.Seeds;
@@ -132,7 +133,7 @@ class JsonPropertiesTest {
 
             assertEquals(
                     unlessRejected(() -> plain(
-                            body, ValueReader.read(codec.schema(), version, buffer, BodyDecoder.NO_COUNT_LIMITS))),
+                            body, ValueReader.read(codec.schema(), version, buffer, ValueLimits.NO_COUNT_LIMITS))),
                     unlessRejected(() ->
                             plain(body, decoder.readStored(damaged, version).body())),
                     "seed " + seed);

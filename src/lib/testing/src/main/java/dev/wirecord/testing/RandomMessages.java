@@ -3,11 +3,11 @@ package dev.wirecord.testing;
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.explain.FieldValues;
-import dev.wirecord.logical.DecimalText;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.logical.ValidValues;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -150,7 +150,7 @@ final class RandomMessages {
 
     private FieldValues decimal() {
         int scale = edgeCases
-                ? chance.of(0, 2, -1, chance.below(40), DecimalText.MAX_SCALE, -DecimalText.MAX_SCALE)
+                ? chance.of(0, 2, -1, chance.below(40), ValueLimits.MAX_SCALE, -ValueLimits.MAX_SCALE)
                 : chance.below(3);
         BigInteger unscaled =
                 BigInteger.valueOf((Long) scalar(ScalarType.INT64)).pow(edgeCases ? chance.of(1, 1, 3) : 1);

@@ -4,6 +4,7 @@ import dev.wirecord.io.BigEndian;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.io.Varints;
+import dev.wirecord.logical.ValueLimits;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ final class BodyBuffer {
 
     /** Returns an input of the bytes from {@code start} on. It is valid until the next write. */
     Input from(int start) {
-        return Input.of(ByteBuffer.wrap(bytes, start, size - start), ReadProfile.STRICT, BodyDecoder.NO_COUNT_LIMITS);
+        return Input.of(ByteBuffer.wrap(bytes, start, size - start), ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS);
     }
 
     /** Returns whether the bytes from {@code start} on equal {@code expected}. */

@@ -5,15 +5,12 @@ import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 
 /** Converts the bytes of a message to one line of JSON, or to its wire values. Immutable and thread-safe. */
 public final class BodyDecoder {
-
-    /** Writers have no element limit, and a stored value must stay readable. */
-    public static final ReadLimits NO_COUNT_LIMITS =
-            ReadLimits.DEFAULT.withMaxArrayElements(Integer.MAX_VALUE).withMaxTaggedFields(Integer.MAX_VALUE);
 
     private static final int MAX_RETAINED_CHARS = 16 * 1024;
     private static final char[] NO_CHARS = {};
@@ -57,7 +54,7 @@ public final class BodyDecoder {
     /** Converts as {@link #decodeStored(byte[])} does, and runs a callback if unknown tagged fields were left out. */
     public String decodeStored(byte[] value, Runnable onDroppedTags) {
         int version = version(value);
-        Decoding decoding = decode(value, Short.BYTES, version, NO_COUNT_LIMITS);
+        Decoding decoding = decode(value, Short.BYTES, version, ValueLimits.NO_COUNT_LIMITS);
         String json = decoding.out.cut(0);
         if (!decoding.hasUnknownTags) {
             return json;
@@ -76,20 +73,23 @@ public final class BodyDecoder {
     public String decodeWithVersion(byte[] value) {
         int version = version(value);
         return withVersion(
-                decode(value, Short.BYTES, version, NO_COUNT_LIMITS).out.cut(0), version);
+                decode(value, Short.BYTES, version, ValueLimits.NO_COUNT_LIMITS)
+                        .out
+                        .cut(0),
+                version);
     }
 
     /** Reads the wire values after the version prefix, which the caller has checked. Bytes are views of the array. */
     public Values readStored(byte[] value, int version) {
         StructForm body = forms.body(version);
-        Decoding decoding = new Decoding(value, NO_COUNT_LIMITS, style, NO_CHARS);
+        Decoding decoding = new Decoding(value, ValueLimits.NO_COUNT_LIMITS, style, NO_CHARS);
         decoding.in.moveTo(Short.BYTES);
         try {
             StructValues values = body.read(decoding);
             decoding.in.requireEnd();
             return new Values(values, decoding.hasUnknownTags);
         } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw diagnose(value, Short.BYTES, version, NO_COUNT_LIMITS, e);
+            throw diagnose(value, Short.BYTES, version, ValueLimits.NO_COUNT_LIMITS, e);
         }
     }
 

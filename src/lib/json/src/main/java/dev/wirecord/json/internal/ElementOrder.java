@@ -4,6 +4,7 @@ import dev.wirecord.codec.Conversions;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
+import dev.wirecord.logical.ValueLimits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ final class ElementOrder {
     void sort(Encoding json, int start, List<Integer> ends) {
         BodyBuffer out = json.out;
         byte[] bytes = out.cut(start);
-        Input in = Input.of(bytes, ReadProfile.STRICT, BodyDecoder.NO_COUNT_LIMITS);
+        Input in = Input.of(bytes, ReadProfile.STRICT, ValueLimits.NO_COUNT_LIMITS);
         List<Element> elements = new ArrayList<>(ends.size());
         int from = 0;
         for (int end : ends) {
@@ -75,7 +76,7 @@ final class ElementOrder {
     }
 
     private void requireDistinctValues(Form form, byte[] bytes, List<Element> elements) {
-        Decoding decoding = new Decoding(bytes, BodyDecoder.NO_COUNT_LIMITS, style, new char[0]);
+        Decoding decoding = new Decoding(bytes, ValueLimits.NO_COUNT_LIMITS, style, new char[0]);
         decoding.isCanonical = true;
         Set<String> values = new HashSet<>();
         for (Element element : elements) {

@@ -5,6 +5,7 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.logical.ValidValues;
+import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
@@ -90,7 +91,7 @@ final class Member {
 
     /** Returns whether the bytes of a tagged field are one value of this field. */
     boolean isTagValue(byte[] data) {
-        Decoding bytes = new Decoding(data, BodyDecoder.NO_COUNT_LIMITS, JsonStyle.WIRE, new char[0]);
+        Decoding bytes = new Decoding(data, ValueLimits.NO_COUNT_LIMITS, JsonStyle.WIRE, new char[0]);
         try {
             form.decode(bytes);
         } catch (MalformedMessageException | IndexOutOfBoundsException | IllegalArgumentException e) {
