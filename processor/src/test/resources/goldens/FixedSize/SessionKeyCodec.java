@@ -117,11 +117,7 @@ public final class SessionKeyCodec extends MessageCodec<SessionKey> {
     }
 
     private static Instant decodeStart(long value) {
-        try {
-            return Instant.ofEpochMilli(value);
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("SessionKey", "start", e);
-        }
+        return Instant.ofEpochMilli(value);
     }
 
     private static long encodeStart(Instant value) {

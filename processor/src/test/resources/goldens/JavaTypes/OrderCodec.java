@@ -340,19 +340,11 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static Order.Status decodeStatus(byte value) {
-        try {
-            return statusFromWire(value);
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "status", e);
-        }
+        return statusFromWire(value);
     }
 
     private static Instant decodePlacedAt(long value) {
-        try {
-            return Instant.ofEpochMilli(value);
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "placedAt", e);
-        }
+        return Instant.ofEpochMilli(value);
     }
 
     private static BigDecimal decodeTotal(DecimalStruct value) {
@@ -372,11 +364,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static Optional<String> decodeNote(String value) {
-        try {
-            return value == null ? Optional.empty() : Optional.of(value);
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "note", e);
-        }
+        return value == null ? Optional.empty() : Optional.of(value);
     }
 
     private static Optional<Order.Payment> decodePayment(PaymentStruct value) {

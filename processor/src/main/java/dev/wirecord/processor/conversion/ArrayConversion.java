@@ -46,13 +46,18 @@ public record ArrayConversion(ArrayTypeName javaType, Conversion element) implem
         CodeBlock converted = element.fromWire(CodeBlock.of(isPrimitive() ? "value[i]" : "value.get(i)"), scope);
         CodeBlock body = CodeBlock.builder()
                 .addStatement("$T elements = $L", javaType, newArray(size, scope))
-                .add(ElementLoops.indexed(size, "", CodeBlock.of("elements[i] = $L", converted)))
+                .add(ElementLoops.fromWire(element, size, CodeBlock.of("elements[i] = $L", converted)))
                 .addStatement("return elements")
                 .build();
         return CodeBlock.of(
                 "$N($L)",
                 scope.method(ElementLoops.methodName(element, "ArrayFromWire"), javaType, wireType(), body),
                 wire);
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return element.acceptsAllWireValues();
     }
 
     private CodeBlock newArray(String size, CodeScope scope) {

@@ -24,6 +24,16 @@ public record BoxedConversion(TypeName javaType, Conversion primitive) implement
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return primitive.acceptsAllValues();
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return primitive.acceptsAllWireValues();
+    }
+
+    @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return primitive.defaultValue(field, wire, scope);
     }

@@ -37,6 +37,11 @@ public record CollectionConversion(TypeName javaType, Conversion list) implement
     }
 
     @Override
+    public boolean acceptsAllWireValues() {
+        return list.acceptsAllWireValues();
+    }
+
+    @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("$T.of()", List.class);
     }

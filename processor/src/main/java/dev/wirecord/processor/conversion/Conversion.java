@@ -27,6 +27,16 @@ public interface Conversion {
     /** Emits an expression that converts {@code wire}, which is null only for an {@linkplain #emptyText optional}. */
     CodeBlock fromWire(CodeBlock wire, CodeScope scope);
 
+    /** Returns whether the expression of {@link #toWire} cannot throw for a value that is not null. */
+    default boolean acceptsAllValues() {
+        return false;
+    }
+
+    /** Returns whether the expression of {@link #fromWire} cannot throw. */
+    default boolean acceptsAllWireValues() {
+        return false;
+    }
+
     /** Emits the Java value of a field's default. It names no synthetic struct, because builders cannot access those. */
     default CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return fromWire(wire, scope);

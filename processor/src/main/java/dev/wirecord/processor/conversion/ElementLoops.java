@@ -34,9 +34,20 @@ final class ElementLoops {
 
     /** Emits a loop over {@code i} that adds the index, followed by {@code path}, to the path of a rejected value. */
     static CodeBlock indexed(String size, String path, CodeBlock... statements) {
+        return loop(size, atIndex("i", path, statements));
+    }
+
+    /** Emits a loop over {@code i} whose statement converts a wire element. */
+    static CodeBlock fromWire(Conversion element, String size, CodeBlock statement) {
+        return element.acceptsAllWireValues()
+                ? loop(size, CodeBlock.builder().addStatement(statement).build())
+                : indexed(size, "", statement);
+    }
+
+    private static CodeBlock loop(String size, CodeBlock body) {
         return CodeBlock.builder()
                 .beginControlFlow("for (int i = 0; i < $L; i++)", size)
-                .add(atIndex("i", path, statements))
+                .add(body)
                 .endControlFlow()
                 .build();
     }

@@ -87,6 +87,11 @@ public record EnumConversion(
     }
 
     @Override
+    public boolean acceptsAllWireValues() {
+        return fallback != null;
+    }
+
+    @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("$T.$N", javaType, codes.get(((Number) field.scalarDefault()).intValue()));
     }

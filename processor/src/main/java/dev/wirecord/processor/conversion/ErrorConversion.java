@@ -33,6 +33,16 @@ public record ErrorConversion() implements ConstantConversion {
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return true;
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return true;
+    }
+
+    @Override
     public CodeBlock find(CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("$T.of($L).orElse(null)", KafkaError.class, wire);
     }

@@ -32,6 +32,11 @@ public record FloatConversion() implements Conversion {
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return true;
+    }
+
+    @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return CodeBlock.of("(float) $L", wire);
     }

@@ -39,13 +39,18 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
         CodeBlock converted = element.fromWire(CodeBlock.of(isPrimitive() ? "value[i]" : "value.get(i)"), scope);
         CodeBlock body = CodeBlock.builder()
                 .addStatement("$1T[] elements = new $1T[$2L]", Object.class, size)
-                .add(ElementLoops.indexed(size, "", CodeBlock.of("elements[i] = $L", converted)))
+                .add(ElementLoops.fromWire(element, size, CodeBlock.of("elements[i] = $L", converted)))
                 .addStatement("return $T.wrapList(elements)", CodeScope.CONVERSIONS)
                 .build();
         return CodeBlock.of(
                 "$N($L)",
                 scope.method(ElementLoops.methodName(element, "ListFromWire"), javaType, wireType(), body),
                 wire);
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return element.acceptsAllWireValues();
     }
 
     @Override

@@ -34,6 +34,11 @@ public record LocalTimeConversion() implements Conversion {
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return true;
+    }
+
+    @Override
     public String wireText(String text) {
         try {
             LocalTime time = text.contains(":")

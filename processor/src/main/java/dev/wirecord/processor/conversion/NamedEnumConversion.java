@@ -74,6 +74,11 @@ public record NamedEnumConversion(
     }
 
     @Override
+    public boolean acceptsAllWireValues() {
+        return fallback != null;
+    }
+
+    @Override
     public CodeBlock find(CodeBlock wire, CodeScope scope) {
         return find(names, wire, scope);
     }

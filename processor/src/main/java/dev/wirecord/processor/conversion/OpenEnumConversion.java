@@ -54,6 +54,11 @@ public record OpenEnumConversion(TypeName javaType, ConstantConversion constants
         return CodeBlock.of("$N($L)", scope.method(methodName("FromWire"), javaType, wireType(), body), wire);
     }
 
+    @Override
+    public boolean acceptsAllWireValues() {
+        return true;
+    }
+
     private String methodName(String suffix) {
         return "open" + ElementLoops.methodName(constants, suffix);
     }

@@ -47,6 +47,16 @@ public sealed interface OptionalConversion extends Conversion
     }
 
     @Override
+    default boolean acceptsAllValues() {
+        return inner().acceptsAllValues();
+    }
+
+    @Override
+    default boolean acceptsAllWireValues() {
+        return inner().acceptsAllWireValues();
+    }
+
+    @Override
     default CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return isNullWhenEmpty() ? CodeBlock.of("null") : CodeBlock.of("$T.empty()", rawType());
     }

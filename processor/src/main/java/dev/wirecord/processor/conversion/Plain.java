@@ -31,6 +31,16 @@ public record Plain(TypeName javaType, LogicalType logicalType) implements Conve
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return true;
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return true;
+    }
+
+    @Override
     public String wireText(String text) {
         if (!javaType.equals(ClassName.get(UUID.class))) {
             return text;

@@ -43,6 +43,11 @@ public record SentinelOptional(TypeName javaType, Object absent, String absentTe
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return false;
+    }
+
+    @Override
     public Optional<String> emptyText() {
         return Optional.of(absentText);
     }

@@ -43,7 +43,7 @@ public record SetConversion(TypeName javaType, Conversion element) implements Co
         CodeBlock converted = element.fromWire(CodeBlock.of("value.get(i)"), scope);
         CodeBlock body = CodeBlock.builder()
                 .add(ElementLoops.newList(element.javaType(), "elements", "value.size()"))
-                .add(ElementLoops.indexed("value.size()", "", CodeBlock.of("elements.add($L)", converted)))
+                .add(ElementLoops.fromWire(element, "value.size()", CodeBlock.of("elements.add($L)", converted)))
                 .addStatement("return $T.toSet(elements, value)", CodeScope.CONVERSIONS)
                 .build();
         return CodeBlock.of(

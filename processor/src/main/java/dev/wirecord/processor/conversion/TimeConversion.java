@@ -49,6 +49,11 @@ public enum TimeConversion implements Conversion {
     }
 
     @Override
+    public boolean acceptsAllWireValues() {
+        return true;
+    }
+
+    @Override
     public String wireText(String text) {
         if (text.matches("[+-]?[0-9]+|0[xX]\\p{XDigit}+")) {
             return text;

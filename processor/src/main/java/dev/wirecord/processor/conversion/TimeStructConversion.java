@@ -80,6 +80,11 @@ public record TimeStructConversion(Form form, ClassName wireType) implements Con
     }
 
     @Override
+    public boolean acceptsAllValues() {
+        return true;
+    }
+
+    @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
         return switch (form) {
             case INSTANT -> CodeBlock.of("$T.EPOCH", Instant.class);

@@ -93,12 +93,15 @@ final class Accessors {
 
     /** Returns the wire value of a converted field. */
     CodeBlock toWire(FieldModel field, CodeBlock value) {
+        // A null that the field does not allow is rejected by the conversion's NullPointerException.
+        boolean isTotal =
+                field.conversion().acceptsAllValues() && (field.javaType().isPrimitive() || canBeNull(field));
         return call(
                 "encode",
                 field,
                 field.wireType(),
                 field.javaType(),
-                converting(field, field.conversion().toWire(VALUE, typeMethods)),
+                converting(field, field.conversion().toWire(VALUE, typeMethods), isTotal),
                 value);
     }
 
@@ -110,7 +113,10 @@ final class Accessors {
                         field,
                         field.javaType(),
                         field.wireType(),
-                        converting(field, field.conversion().fromWire(VALUE, typeMethods)),
+                        converting(
+                                field,
+                                field.conversion().fromWire(VALUE, typeMethods),
+                                field.conversion().acceptsAllWireValues()),
                         wire)
                 : wire;
     }
@@ -121,17 +127,20 @@ final class Accessors {
         return field.isConverted() ? fromWire(field, wire) : Defaults.argument(owner, field, wire);
     }
 
-    private CodeBlock converting(FieldModel field, CodeBlock converted) {
-        return HelperMethods.guarded(
-                HelperMethods.returning(
-                        canBeNull(field) && !field.conversion().isNullWhenEmpty()
-                                ? CodeBlock.of("value == null ? null$W: $L", converted)
-                                : converted),
-                CodeBlock.of(
-                        "throw $T.rejected($S, $S, e)",
-                        CodeScope.CONVERSIONS,
-                        owner(field).schema().name(),
-                        pathName(field)));
+    private CodeBlock converting(FieldModel field, CodeBlock converted, boolean isTotal) {
+        CodeBlock body = HelperMethods.returning(
+                canBeNull(field) && !field.conversion().isNullWhenEmpty()
+                        ? CodeBlock.of("value == null ? null$W: $L", converted)
+                        : converted);
+        return isTotal
+                ? body
+                : HelperMethods.guarded(
+                        body,
+                        CodeBlock.of(
+                                "throw $T.rejected($S, $S, e)",
+                                CodeScope.CONVERSIONS,
+                                owner(field).schema().name(),
+                                pathName(field)));
     }
 
     private static boolean canBeNull(FieldModel field) {
