@@ -54,7 +54,7 @@ public final class BooleanList extends ImmutableList<Boolean> {
 
     private synchronized boolean[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, boolean[]::new);
+            values = takePending(boolean[]::new);
         }
         return values;
     }

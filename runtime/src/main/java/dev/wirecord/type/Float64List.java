@@ -54,7 +54,7 @@ public final class Float64List extends ImmutableList<Double> {
 
     private synchronized double[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, double[]::new);
+            values = takePending(double[]::new);
         }
         return values;
     }

@@ -4,6 +4,7 @@ import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.util.AbstractCollection;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -12,8 +13,10 @@ import java.util.ListIterator;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the lists of this package share: everything of {@link List} on top of {@code get} and {@code size}. It does not
@@ -24,6 +27,11 @@ import java.util.function.UnaryOperator;
 abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>, RandomAccess, Serializable {
 
     private static final long serialVersionUID = 1L;
+
+    // Kryo ignores writeReplace: it creates every collection empty, and then calls add. Such a list moves these
+    // elements
+    // to its array when it is first read, and accepts no more, so no caller sees it change.
+    private transient volatile @Nullable List<Object> pending;
 
     @Override
     public final Iterator<E> iterator() {
@@ -107,7 +115,7 @@ abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>
         throw immutable();
     }
 
-    /** Throws, except while Kryo restores the list, as {@link PendingElements} describes. */
+    /** Throws, except while Kryo restores the list. */
     @Override
     public final boolean add(E element) {
         if (!isPending()) {
@@ -121,7 +129,44 @@ abstract class ImmutableList<E> extends AbstractCollection<E> implements List<E>
     abstract boolean isPending();
 
     void append(Object element) {
-        PendingElements.add(this, element);
+        Objects.requireNonNull(element, "element must not be null");
+        List<Object> elements = pending;
+        if (elements == null) {
+            elements = new ArrayList<>();
+            pending = elements;
+        }
+        elements.add(element);
+    }
+
+    /** Removes the elements that Kryo has added, and returns them in a new array. */
+    final <A> A takePending(IntFunction<A> newArray) {
+        List<Object> elements = Objects.requireNonNullElse(pending, List.of());
+        A array = newArray.apply(elements.size());
+        for (int i = 0; i < elements.size(); i++) {
+            store(array, i, elements.get(i));
+        }
+        // Last, so that its memory barrier precedes the store of the array in the list, which readers do not lock.
+        pending = null;
+        return array;
+    }
+
+    // Without reflection, because the browser script reaches this code.
+    private static void store(Object array, int index, Object element) {
+        if (array instanceof boolean[] booleans) {
+            booleans[index] = (boolean) element;
+        } else if (array instanceof byte[] bytes) {
+            bytes[index] = (byte) element;
+        } else if (array instanceof short[] shorts) {
+            shorts[index] = (short) element;
+        } else if (array instanceof int[] ints) {
+            ints[index] = (int) element;
+        } else if (array instanceof long[] longs) {
+            longs[index] = (long) element;
+        } else if (array instanceof double[] doubles) {
+            doubles[index] = (double) element;
+        } else {
+            ((Object[]) array)[index] = element;
+        }
     }
 
     @Override

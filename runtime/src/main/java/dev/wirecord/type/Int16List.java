@@ -54,7 +54,7 @@ public final class Int16List extends ImmutableList<Short> {
 
     private synchronized short[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, short[]::new);
+            values = takePending(short[]::new);
         }
         return values;
     }

@@ -54,7 +54,7 @@ public final class Int64List extends ImmutableList<Long> {
 
     private synchronized long[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, long[]::new);
+            values = takePending(long[]::new);
         }
         return values;
     }

@@ -54,7 +54,7 @@ public final class Int8List extends ImmutableList<Byte> {
 
     private synchronized byte[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, byte[]::new);
+            values = takePending(byte[]::new);
         }
         return values;
     }

@@ -80,7 +80,7 @@ final class ManyInt32s extends Int32List {
 
     private synchronized int[] complete() {
         if (values == null) {
-            values = PendingElements.take(this, int[]::new);
+            values = takePending(int[]::new);
         }
         return values;
     }

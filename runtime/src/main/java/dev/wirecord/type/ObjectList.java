@@ -53,7 +53,7 @@ public final class ObjectList<E> extends ImmutableList<E> {
     @SuppressWarnings("unchecked") // The array stays inside the list.
     private synchronized E[] complete() {
         if (values == null) {
-            values = (E[]) PendingElements.take(this, Object[]::new);
+            values = (E[]) takePending(Object[]::new);
         }
         return values;
     }

@@ -200,7 +200,6 @@ class SerializationTest {
                 "LongText",
                 "Uuids",
                 "TaggedFieldsCollector",
-                "PendingElements",
                 "SerializedList",
                 "SerializedTaggedFields",
                 "TaggedFieldArray",
