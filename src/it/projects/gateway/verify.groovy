@@ -4,6 +4,6 @@
 }
 
 def filter = new File(basedir, 'src/main/java/org/example/TenantFilter.java').readLines()*.trim().join('\n')
-def shown = (new File(basedir, '../../../../site/gateways.md').text =~ /(?s)```java\n(.*?)```/).collect { it[1] }
+def shown = (new File(basedir, '../../../../site/reference/gateways.md').text =~ /(?s)```java\n(.*?)```/).collect { it[1] }
 assert shown.size() == 1
 assert filter.contains(shown[0].readLines()*.trim().join('\n'))

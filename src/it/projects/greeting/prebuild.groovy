@@ -11,5 +11,5 @@ def write = { path, text ->
 
 write('pom.xml', blocks('tutorial.md', 'xml')[0])
 blocks('tutorial.md', 'java').take(2).each { write(it.readLines()[0] - '// ', it) }
-write('src/main/java/Greeting.java', blocks('messages.md', 'java')[0])
+write('src/main/java/Greeting.java', blocks('reference/messages.md', 'java')[0])
 return true

@@ -5,7 +5,7 @@ assert new File(basedir, 'wire.lock').readLines() == new File(basedir, 'expected
 def unindented = { text -> text.readLines()*.trim().join('\n') }
 def files = ['pom.xml', 'src/main/kotlin/org/example/orders/Order.kt', 'src/main/kotlin/org/example/orders/Main.kt']
 def project = unindented(files.collect { new File(basedir, it).text }.join('\n'))
-def page = new File(basedir, '../../../../site/kotlin.md').readLines().join('\n')
+def page = new File(basedir, '../../../../site/reference/kotlin.md').readLines().join('\n')
 def blocks = (page =~ /(?s)```(?:xml|kotlin)\n(.*?)```/).collect { it[1] }
 assert !blocks.isEmpty()
 for (block in blocks) {

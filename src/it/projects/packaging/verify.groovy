@@ -1,6 +1,6 @@
 // What packaging.md shows is in this project, and its commands print what is in expected.txt.
 def expected = new File(basedir, 'expected.txt').readLines()
-def page = new File(basedir, '../../../../site/packaging.md').text
+def page = new File(basedir, '../../../../site/reference/packaging.md').text
 def jdk = System.getProperty('java.home') + '/bin'
 
 def blocks = { language -> (page =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }

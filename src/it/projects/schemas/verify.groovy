@@ -1,6 +1,6 @@
 // What schemas.md shows is in this project, as it was before its schemas were edited.
 def original = new File(basedir, '../../../projects/schemas')
-def page = new File(basedir, '../../../../site/schemas.md').text
+def page = new File(basedir, '../../../../site/reference/schemas.md').text
 def sources = new StringBuilder(new File(original, 'pom.xml').text)
 new File(original, 'src').eachFileRecurse { if (it.file) sources << '\n' << it.text }
 def unindented = { text -> text.readLines()*.trim().join('\n') }

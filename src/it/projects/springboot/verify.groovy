@@ -7,7 +7,7 @@ assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 3
 def compact = { it.readLines()*.trim().findAll().join('\n') }
 def sources = ['MockKafkaConfiguration', 'OrderListenerTest']
         .collect { compact(new File(basedir, "src/test/java/org/example/${it}.java").text) }
-def page = new File(basedir, '../../../../site/mock.md').text
+def page = new File(basedir, '../../../../site/reference/mock.md').text
 def section = page.substring(page.indexOf('\n## Spring Boot')).split('\n## ')[1]
 def shown = (section =~ /(?s)```java\n(.*?)```/).collect { compact(it[1]) }
 assert shown.size() == 2
@@ -17,7 +17,7 @@ assert sources[1].contains(shown[1].replaceFirst(/\n}\z/, ''))
 
 // migration.md shows the record and the properties of the application that moved.
 assert new File(basedir, 'target/surefire-reports/TEST-com.example.MigrationTest.xml').text.contains('tests="2"')
-def migration = new File(basedir, '../../../../site/migration.md').text
+def migration = new File(basedir, '../../../../site/reference/migration.md').text
 def blocks = { language -> (migration =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
 def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
 assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))

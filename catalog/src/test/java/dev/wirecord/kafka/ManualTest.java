@@ -183,7 +183,7 @@ class ManualTest {
                 .flatMap(source -> source.examples().stream())
                 .map(Page::withoutWhitespace)
                 .toList();
-        List<String> programs = Page.read(page).blocks("java");
+        List<String> programs = Page.read("reference/" + page).blocks("java");
 
         assertEquals(count, programs.size());
         programs.forEach(program -> assertTrue(tested.contains(withoutWhitespace(program)), program));

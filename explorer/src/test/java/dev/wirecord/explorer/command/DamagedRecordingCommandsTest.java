@@ -85,7 +85,7 @@ class DamagedRecordingCommandsTest {
         assertEquals(text, Run.withInput(bytes, "explain"));
         assertEquals("ListGroups", json.json().get("api").textValue());
         assertTrue(Files.readString(folder.resolve("index.html")).contains(message));
-        assertTrue(Page.read("captures.md").text().contains(message));
+        assertTrue(Page.read("reference/captures.md").text().contains(message));
         if (exitCode != 0) {
             assertTrue(Run.of("mock", "--port", "0", "--load", file)
                     .expect(exitCode)

@@ -27,7 +27,7 @@ class ManualTest {
 
     private static final List<Page> MANUAL = Stream.of(
                     "command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
-            .map(page -> Page.read(page + ".md"))
+            .map(page -> Page.read("reference/" + page + ".md"))
             .toList();
     private static final String COMMAND = "wirecord ";
     private static final Pattern ENDLESS = Pattern.compile("wirecord (proxy|mock)\\b");
@@ -86,10 +86,10 @@ class ManualTest {
     void examplesHaveOptionsThatExist() {
         List<Page> pages = new ArrayList<>(List.of(
                 Page.readme(),
-                Page.read("explorer.md"),
-                Page.read("captures.md"),
-                Page.read("findings.md"),
-                Page.read("storage.md")));
+                Page.read("reference/explorer.md"),
+                Page.read("reference/captures.md"),
+                Page.read("reference/findings.md"),
+                Page.read("reference/storage.md")));
         pages.addAll(MANUAL);
         List<String> examples = commands(pages).stream()
                 .map(command -> command.line().replaceFirst(" [|>] .*", ""))
@@ -100,7 +100,7 @@ class ManualTest {
 
     @Test
     void pipesFromKcatHaveOptionsThatExist() {
-        List<String> examples = Page.read("command-custom.md").commands().stream()
+        List<String> examples = Page.read("reference/command-custom.md").commands().stream()
                 .map(Page.Command::line)
                 .filter(line -> line.startsWith("kcat -C "))
                 .map(line -> line.substring(line.indexOf(COMMAND)))

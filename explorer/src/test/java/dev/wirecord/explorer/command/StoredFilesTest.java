@@ -250,7 +250,7 @@ class StoredFilesTest {
         change(damaged, position(1) - 3, '9');
         change(damaged, position(1) + 8, 1);
         int examples = 0;
-        for (Page.Command command : Page.read("storage.md").commands()) {
+        for (Page.Command command : Page.read("reference/storage.md").commands()) {
             if (command.line().startsWith(COMMAND) && !command.line().contains(" | ")) {
                 String[] arguments = command.line().substring(COMMAND.length()).split(" ", -1);
                 arguments[arguments.length - 1] =

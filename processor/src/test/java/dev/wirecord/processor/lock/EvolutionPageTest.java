@@ -44,7 +44,7 @@ class EvolutionPageTest extends OrderFixture {
             "versions = \"1-2\"", VERSION_NEW);
 
     private static final String OLD = "old.";
-    private static final Page PAGE = Page.read("evolution.md");
+    private static final Page PAGE = Page.read("reference/evolution.md");
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");
     private static final String CALLER = """
             import dev.wirecord.codec.MessageCodec;

@@ -31,8 +31,8 @@ class ReadmeTest {
     private static final String OUTPUT = "044164610000000300\nGreetRequest[name=Ada, times=3]\n";
 
     private static final Page README = Page.readme();
-    private static final Page MESSAGES = Page.read("messages.md");
-    private static final Page CATALOG = Page.read("kafka.md");
+    private static final Page MESSAGES = Page.read("reference/messages.md");
+    private static final Page CATALOG = Page.read("reference/kafka.md");
     private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
 
     @Test

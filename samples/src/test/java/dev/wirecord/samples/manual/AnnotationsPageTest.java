@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares the tables of annotations.md with the annotations and the processor. */
 class AnnotationsPageTest {
 
-    private final Page page = Page.read("annotations.md");
+    private final Page page = Page.read("reference/annotations.md");
 
     @TempDir
     Path directory;

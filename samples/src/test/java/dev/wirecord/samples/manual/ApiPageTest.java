@@ -27,7 +27,7 @@ class ApiPageTest {
     void everyExportedTypeIsInExactlyOneCategory() {
         List<String> classified = new ArrayList<>();
         for (String category : CATEGORIES) {
-            Page.read("api.md").section(category).rows().forEach(row -> classified.addAll(types(row)));
+            Page.read("reference/api.md").section(category).rows().forEach(row -> classified.addAll(types(row)));
         }
 
         assertEquals(

@@ -187,7 +187,7 @@ class TypesPageTest {
         static final MessageCodec<Category> INSTANCE = TypesPageTest_CategoryCodec.INSTANCE;
     }
 
-    private final Page page = Page.read("types.md");
+    private final Page page = Page.read("reference/types.md");
     private final CodecRegistry registry = CodecRegistry.of(
             TypesPageTest_ShippedCodec.INSTANCE,
             TypesPageTest_OrderEventCodec.INSTANCE,

@@ -61,6 +61,9 @@ class WirePageTest {
         Exception error = assertThrows(IllegalArgumentException.class, () -> orders.decode(new byte[] {-1}));
         String context = error.getSuppressed()[0].getMessage();
 
-        assertTrue(Page.code(Page.read("wire.md").section("Errors").text()).contains(context), context);
+        assertTrue(
+                Page.code(Page.read("reference/wire.md").section("Errors").text())
+                        .contains(context),
+                context);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the examples of registry.md and compares their code and output with the page. */
 class RegistryPageTest {
 
-    private static final Page PAGE = Page.read("registry.md");
+    private static final Page PAGE = Page.read("reference/registry.md");
 
     @Test
     void theExamplesPrintWhatThePageShows() {

@@ -16,7 +16,7 @@ public record Page(String text) {
     /** A line of a code block that starts with {@code $}, without that prompt, and the output shown below it. */
     public record Command(String line, String output) {}
 
-    /** Reads a page of the manual, such as {@code mock.md}. */
+    /** Reads a page of the manual, such as {@code reference/mock.md}. */
     public static Page read(String name) {
         return new Page(Repository.read("src/site/" + name));
     }

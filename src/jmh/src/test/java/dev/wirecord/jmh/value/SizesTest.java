@@ -22,6 +22,6 @@ class SizesTest {
                 ForyFormats.SCHEMA_CONSISTENT.of(shape).meanSize(),
                 SbeFormats.of(shape).meanSize());
 
-        assertTrue(Page.read("speed.md").text().contains(cells), shape + " " + cells);
+        assertTrue(Page.read("reference/speed.md").text().contains(cells), shape + " " + cells);
     }
 }

@@ -29,7 +29,7 @@ class ConfigTest {
     void theManualListsEveryConfig() {
         assertEquals(
                 new WirecordConverter().config().names(),
-                Page.read("connect.md").section("Configs").rows().stream()
+                Page.read("reference/connect.md").section("Configs").rows().stream()
                         .map(row -> Page.code(row.get(0)).get(0))
                         .collect(Collectors.toSet()));
     }

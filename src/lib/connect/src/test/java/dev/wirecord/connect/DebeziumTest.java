@@ -123,8 +123,10 @@ class DebeziumTest {
     @Test
     void theManualsTransformationKeepsNull() throws IOException {
         Properties manual = new Properties();
-        manual.load(new StringReader(
-                Page.read("connect.md").section("Sources").blocks("properties").get(0)));
+        manual.load(new StringReader(Page.read("reference/connect.md")
+                .section("Sources")
+                .blocks("properties")
+                .get(0)));
         Map<String, Object> configs = new HashMap<>();
         manual.forEach((name, value) -> configs.put(name.toString().replace("transforms.fields.", ""), value));
         SchemaAndValue row = parse(ROW);

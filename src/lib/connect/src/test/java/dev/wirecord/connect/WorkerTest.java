@@ -94,7 +94,7 @@ class WorkerTest {
             Files.writeString(directory.resolve(type.getSimpleName() + ".json"), Messages.schemaText(type));
         }
         // This worker lacks Debezium; DebeziumTest checks that block.
-        String manual = Page.read("connect.md").blocks("properties").stream()
+        String manual = Page.read("reference/connect.md").blocks("properties").stream()
                 .filter(block -> !block.contains("io.debezium"))
                 .collect(Collectors.joining("\n"))
                 .replace("/etc/kafka/schemas/", "");

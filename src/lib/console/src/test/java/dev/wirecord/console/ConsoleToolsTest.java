@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the manual's commands with Kafka's console tools, which have Wirecord only as the packaged jar. */
 class ConsoleToolsTest {
 
-    private static final Page MANUAL = Page.read("console.md");
+    private static final Page MANUAL = Page.read("reference/console.md");
     private static final Path JAR = Path.of(System.getProperty("all.jar"));
 
     private final MockBroker kafka = MockBroker.start();

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Calls the formatter and the reader directly. JSON has single quotes for readability. */
 class LinesTest {
 
-    private static final Page MANUAL = Page.read("console.md");
+    private static final Page MANUAL = Page.read("reference/console.md");
     private static final Order ORDER =
             new Order("Zo\u00eb", new BigDecimal("19.90"), Order.Status.PAID, Optional.empty());
     private static final String LINE = "{\"customer\":\"Zo\u00eb\",\"total\":19.90,\"status\":\"PAID\"}";

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("broker")
 class JobTest {
 
-    private static final Page PAGE = Page.read("flink.md");
+    private static final Page PAGE = Page.read("reference/flink.md");
     private static final int PARALLELISM = 2;
     private static final int CUSTOMERS = 10;
     private static final int TIMEOUT_SECONDS = 90;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the examples of json.md and compares their code and output with the page. */
 class JsonPageTest {
 
-    private static final Page PAGE = Page.read("json.md");
+    private static final Page PAGE = Page.read("reference/json.md");
 
     enum Status {
         @KafkaCode(0)

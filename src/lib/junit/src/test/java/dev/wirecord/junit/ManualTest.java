@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the code and the output on the manual page. */
 class ManualTest {
 
-    private static final Page PAGE = Page.read("fault-sweep.md");
+    private static final Page PAGE = Page.read("reference/fault-sweep.md");
 
     @Test
     @Tag("slow")

@@ -162,7 +162,7 @@ class AuthorizeAgreesTest {
 
         assertEquals(expected, adminCalls(proxy.address(), BY_FILTER));
         expected.forEach((call, outcomes) -> assertTrue(outcomes.endsWith("AuthorizationException"), call));
-        Page.read("filters.md").assertShowsExamplesOf(AuthorizeAgreesTest.class);
+        Page.read("reference/filters.md").assertShowsExamplesOf(AuthorizeAgreesTest.class);
     }
 
     @Test

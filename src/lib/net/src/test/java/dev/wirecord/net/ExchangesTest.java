@@ -101,7 +101,7 @@ class ExchangesTest {
                 server.exchanges().of(HeartbeatRequest.class).get(0).request();
         // end::manual[]
         assertEquals("orders", first.groupId());
-        Page.read("server.md").assertShowsExamplesOf(ExchangesTest.class);
+        Page.read("reference/server.md").assertShowsExamplesOf(ExchangesTest.class);
     }
 
     @Test

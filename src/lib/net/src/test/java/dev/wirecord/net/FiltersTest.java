@@ -309,7 +309,7 @@ class FiltersTest {
                             .request()
                             .acks());
         }
-        Page.read("filters.md").assertShowsExamplesOf(FiltersTest.class);
+        Page.read("reference/filters.md").assertShowsExamplesOf(FiltersTest.class);
     }
 
     private static ProduceRequest produce(String value, int acks) {

@@ -127,7 +127,7 @@ class GatewaySaslTest {
             assertEquals(
                     1, client.send(METADATA).get(30, TimeUnit.SECONDS).brokers().size());
         }
-        Page.read("authentication.md").assertShowsExamplesOf(GatewaySaslTest.class);
+        Page.read("reference/authentication.md").assertShowsExamplesOf(GatewaySaslTest.class);
     }
 
     private static KafkaProxy startProxy(String brokers, SaslUsers users, String password) {

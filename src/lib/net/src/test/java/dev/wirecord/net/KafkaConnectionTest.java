@@ -118,7 +118,7 @@ class KafkaConnectionTest {
             response.topics().forEach(topic -> System.out.println(topic.name()));
         }
         // end::manual[]
-        Page.read("connection.md").assertShowsExamplesOf(KafkaConnectionTest.class);
+        Page.read("reference/connection.md").assertShowsExamplesOf(KafkaConnectionTest.class);
     }
 
     @Test

@@ -130,7 +130,7 @@ class KafkaProxyTest {
             proxy.verify();
         }
         // end::manual[]
-        Page.read("proxy.md").assertShowsExamplesOf(KafkaProxyTest.class);
+        Page.read("reference/proxy.md").assertShowsExamplesOf(KafkaProxyTest.class);
     }
 
     private static void runMyClient(String address) throws Exception {

@@ -105,7 +105,7 @@ class KafkaServerTest {
             server.verify();
         }
         // end::manual[]
-        Page.read("server.md").assertShowsExamplesOf(KafkaServerTest.class);
+        Page.read("reference/server.md").assertShowsExamplesOf(KafkaServerTest.class);
     }
 
     private void runMyClient(String address) throws IOException {

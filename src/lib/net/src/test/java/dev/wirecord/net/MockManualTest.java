@@ -158,12 +158,13 @@ class MockManualTest {
 
     @Test
     void theManualShowsThis() {
-        Page.read("mock.md").assertShowsExamplesOf(MockManualTest.class);
+        Page.read("reference/mock.md").assertShowsExamplesOf(MockManualTest.class);
     }
 
     @Test
     void theManualListsTheOfferedApis() throws IOException {
-        String table = Page.read("mock.md").section("Implemented APIs").text();
+        String table =
+                Page.read("reference/mock.md").section("Implemented APIs").text();
         Set<String> listed = Pattern.compile("(?<=[|,] )[A-Z]\\w+ \\d+(-\\d+)?(?=,| \\|)")
                 .matcher(table)
                 .results()

@@ -133,7 +133,7 @@ class PerConnectionFilterTest {
             assertEquals(Optional.of("user at client"), connection.principal());
         }
         assertEquals(0, open.get());
-        Page.read("filters.md").assertShowsExamplesOf(PerConnectionFilterTest.class);
+        Page.read("reference/filters.md").assertShowsExamplesOf(PerConnectionFilterTest.class);
     }
 
     private static String userOf(RequestContext context) {

@@ -131,7 +131,7 @@ class RequestContextTest {
                 assertTrue(other.listGroups().all().get().isEmpty());
             }
         }
-        Page.read("rules.md").assertShowsExamplesOf(RequestContextTest.class);
+        Page.read("reference/rules.md").assertShowsExamplesOf(RequestContextTest.class);
     }
 
     private <T> T note(RequestContext context, T result) {

@@ -143,7 +143,7 @@ class SecureServerTest {
                     UnsupportedSaslMechanismException.class,
                     refusal(server, login("SASL_PLAINTEXT", "SCRAM-SHA-256", PASSWORD)));
         }
-        Page.read("authentication.md").assertShowsExamplesOf(SecureServerTest.class);
+        Page.read("reference/authentication.md").assertShowsExamplesOf(SecureServerTest.class);
     }
 
     @Test

@@ -108,7 +108,7 @@ class CustomApiTest extends SocketFixture {
             assertKafkaClientWorks(gateway.address());
         }
         assertEquals(List.of(), kafka.exchanges().of(OwnerRequest.class));
-        Page.read("custom-api.md").assertShowsExamplesOf(CustomApiTest.class);
+        Page.read("reference/custom-api.md").assertShowsExamplesOf(CustomApiTest.class);
     }
 
     @Test

@@ -164,7 +164,7 @@ class CustomServiceTest extends SocketFixture {
         assertThrows(TimeoutException.class, () -> main.get(100, TimeUnit.MILLISECONDS));
         shutdown.start();
         main.get(TIMEOUT_SECONDS, SECONDS);
-        Page.read("custom-api.md").assertShowsExamplesOf(CustomServiceTest.class);
+        Page.read("reference/custom-api.md").assertShowsExamplesOf(CustomServiceTest.class);
     }
 
     private interface Hooks {

@@ -31,7 +31,7 @@ class IdleRecipeTest extends SocketFixture {
                 assertEquals(-1, client.getInputStream().read());
             }
         }
-        Page.read("netty.md").assertShowsExamplesOf(IdleRecipeTest.class);
+        Page.read("reference/netty.md").assertShowsExamplesOf(IdleRecipeTest.class);
     }
 
     private static void closeWhenIdle(Channel client, int idleSeconds) {

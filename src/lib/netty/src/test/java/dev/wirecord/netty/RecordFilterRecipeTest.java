@@ -93,7 +93,7 @@ class RecordFilterRecipeTest extends SocketFixture {
             }
         }
         assertEquals(2, kafka.topic("orders").records().size());
-        Page.read("record-filter.md").assertShowsExamplesOf(RecordFilterRecipeTest.class);
+        Page.read("reference/record-filter.md").assertShowsExamplesOf(RecordFilterRecipeTest.class);
     }
 
     @Test

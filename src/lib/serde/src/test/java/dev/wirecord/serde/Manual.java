@@ -6,7 +6,7 @@ import java.util.List;
 /** The examples of serde.md. */
 final class Manual {
 
-    static final Page PAGE = Page.read("serde.md");
+    static final Page PAGE = Page.read("reference/serde.md");
 
     private Manual() {}
 

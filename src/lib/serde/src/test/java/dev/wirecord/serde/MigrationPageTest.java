@@ -67,7 +67,7 @@ class MigrationPageTest {
 
     @Test
     void thePageShowsTheseExamples() {
-        Page.read("migration.md").assertShowsExamplesOf(MigrationPageTest.class);
+        Page.read("reference/migration.md").assertShowsExamplesOf(MigrationPageTest.class);
     }
 
     @Test

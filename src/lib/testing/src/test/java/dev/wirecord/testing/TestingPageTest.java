@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the examples of the manual page. */
 class TestingPageTest {
 
-    private static final Page PAGE = Page.read("testing.md");
+    private static final Page PAGE = Page.read("reference/testing.md");
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Order(String id, List<Line> lines) {}

@@ -36,7 +36,7 @@ class GradlePageTest {
     }
 
     static List<String> buildFiles() {
-        return Page.read("gradle.md").blocks("kotlin");
+        return Page.read("reference/gradle.md").blocks("kotlin");
     }
 
     private void copy(Path from, Path to) throws IOException {
@@ -88,7 +88,7 @@ class GradlePageTest {
 
     @Test
     void ownMessages() throws IOException {
-        Page page = Page.read("messages.md");
+        Page page = Page.read("reference/messages.md");
         Path source = folder.resolve("src/main/java/Greeting.java");
         Files.createDirectories(source.getParent());
         Files.writeString(source, page.blocks("java").get(0));
