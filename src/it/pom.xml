@@ -79,6 +79,7 @@
           <pomExcludes>
             <pomExclude>fork/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
+            <pomExclude>guide/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
             <pomExclude>netty41/pom.xml</pomExclude>
             <pomExclude>springboot/pom.xml</pomExclude>

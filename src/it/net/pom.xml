@@ -64,10 +64,14 @@
           <cloneProjectsTo>${it.directory}/target/it-net</cloneProjectsTo>
           <!-- The build ends with this module, and fewer leave a core idle: the fault sweeps of springboot mostly wait. -->
           <parallelThreads>3</parallelThreads>
+          <scriptVariables>
+            <supportClasses>${it.directory}/support/target/classes/</supportClasses>
+          </scriptVariables>
           <pomExcludes combine.self="override"/>
           <pomIncludes>
             <pomInclude>fork/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
+            <pomInclude>guide/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
             <pomInclude>netty41/pom.xml</pomInclude>
             <pomInclude>springboot/pom.xml</pomInclude>

@@ -1,4 +1,4 @@
-// The tests ran, and mock.md shows their code.
+// The tests ran, and the guide shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="5"')
 // One context for all tests and runs of the application, and one for each planted bug.
@@ -7,17 +7,17 @@ assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 3
 def compact = { it.readLines()*.trim().findAll().join('\n') }
 def sources = ['MockKafkaConfiguration', 'OrderListenerTest']
         .collect { compact(new File(basedir, "src/test/java/org/example/${it}.java").text) }
-def page = new File(basedir, '../../../../site/reference/mock.md').text
-def section = page.substring(page.indexOf('\n## Spring Boot')).split('\n## ')[1]
+def page = new File(basedir, '../../../../site/guide/07-test-an-application.md').text
+def section = page.substring(page.indexOf('\n## Test a Spring Boot application')).split('\n## ')[1]
 def shown = (section =~ /(?s)```java\n(.*?)```/).collect { compact(it[1]) }
 assert shown.size() == 2
 // The page closes the test class after its first test.
 assert sources[0].contains(shown[0])
 assert sources[1].contains(shown[1].replaceFirst(/\n}\z/, ''))
 
-// migration.md shows the record and the properties of the application that moved.
+// The migration chapter shows the record and the properties of the application that moved.
 assert new File(basedir, 'target/surefire-reports/TEST-com.example.MigrationTest.xml').text.contains('tests="2"')
-def migration = new File(basedir, '../../../../site/reference/migration.md').text
+def migration = new File(basedir, '../../../../site/guide/11-migration.md').text
 def blocks = { language -> (migration =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
 def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
 assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))

@@ -40,7 +40,7 @@ class ReadmeTest {
         assertEquals(
                 withoutWhitespace(
                         region(ORDERS.resolve("PlaceOrderRequest.java")) + region(ORDERS.resolve("OrderSample.java"))),
-                withoutWhitespace(String.join("", README.blocks("java"))));
+                withoutWhitespace(String.join("", README.blocks("java").subList(0, 2))));
     }
 
     @Test
@@ -94,7 +94,7 @@ class ReadmeTest {
         assertEquals(List.of(build, build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
         assertEquals(
-                List.of(build, build, build), versions(Page.read("tutorial.md").text()));
+                List.of(build), versions(Page.read("guide/01-first-message.md").text()));
     }
 
     private static List<String> versions(String xml) {

@@ -94,7 +94,8 @@ class WorkerTest {
             Files.writeString(directory.resolve(type.getSimpleName() + ".json"), Messages.schemaText(type));
         }
         // This worker lacks Debezium; DebeziumTest checks that block.
-        String manual = Page.read("reference/connect.md").blocks("properties").stream()
+        String manual = Stream.of("guide/10-other-systems.md", "reference/connect.md")
+                .flatMap(page -> Page.read(page).blocks("properties").stream())
                 .filter(block -> !block.contains("io.debezium"))
                 .collect(Collectors.joining("\n"))
                 .replace("/etc/kafka/schemas/", "");

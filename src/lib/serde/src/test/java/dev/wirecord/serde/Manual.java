@@ -7,6 +7,7 @@ import java.util.List;
 final class Manual {
 
     static final Page PAGE = Page.read("reference/serde.md");
+    static final Page SPRING = Page.read("guide/04-store-events.md").section("Use Spring Boot");
 
     private Manual() {}
 

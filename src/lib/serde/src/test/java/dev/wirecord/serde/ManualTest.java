@@ -47,7 +47,7 @@ class ManualTest {
     @Test
     void everyJavaExampleIsFromATest() {
         List<String> tested = new ArrayList<>();
-        for (Class<?> type : List.of(EventProgram.class, ShopListener.class, ManualTest.class)) {
+        for (Class<?> type : List.of(EventProgram.class, ManualTest.class)) {
             tested.addAll(JavaSource.ofTest(type).examples());
         }
 
@@ -55,5 +55,6 @@ class ManualTest {
         List<String> shown = new ArrayList<>(Manual.PAGE.blocks("java"));
         shown.removeAll(Manual.records());
         assertEquals(tested, shown);
+        assertEquals(JavaSource.ofTest(ShopListener.class).examples(), Manual.SPRING.blocks("java"));
     }
 }

@@ -67,7 +67,7 @@ class MigrationPageTest {
 
     @Test
     void thePageShowsTheseExamples() {
-        Page.read("reference/migration.md").assertShowsExamplesOf(MigrationPageTest.class);
+        Page.read("guide/11-migration.md").assertShowsExamplesOf(MigrationPageTest.class);
     }
 
     @Test

@@ -61,8 +61,7 @@ final class ShopListener implements AutoCloseable {
 
     ShopListener(String bootstrapServers, Class<?> orderType) throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(
-                Manual.PAGE.section("Errors").blocks("properties").get(0).replace("com.example.", "shop.")));
+        properties.load(new StringReader(Manual.SPRING.blocks("properties").get(0)));
         properties.put("spring.kafka.bootstrap-servers", bootstrapServers);
         properties.put("spring.kafka.consumer.auto-offset-reset", "earliest");
         // These only shorten the test.

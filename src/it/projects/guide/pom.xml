@@ -5,8 +5,8 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.example</groupId>
-  <artifactId>greeting</artifactId>
+  <artifactId>shop</artifactId>
   <version>1.0</version>
 
-  <!-- prebuild.groovy replaces this file with the pom of tutorial.md, and adds sources from the manual. -->
+  <!-- prebuild.groovy replaces this file with the pom of the guide, and adds its sources. -->
 </project>

@@ -1,0 +1,194 @@
+package dev.wirecord.guide;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.explorer.Wirecord;
+import dev.wirecord.support.GuideProject;
+import dev.wirecord.support.JavaSource;
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows the guide in an empty directory, and compares the output of each command with the page. javac and java replace
+ * Maven, which is too slow to start for every step; src/it/projects/guide builds the result with Maven and runs its tests.
+ */
+class GuideTest {
+
+    private static final String RUN = "mvn -q compile exec:java -Dexec.mainClass=";
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    private final List<Page.Block> blocks;
+    private final List<String> rejected = new ArrayList<>();
+    private boolean isCompiled;
+
+    @TempDir
+    Path project;
+
+    GuideTest() throws IOException {
+        blocks = GuideProject.blocks(Repository.path("src/site/guide"));
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("core")
+    void everyCommandPrintsWhatTheGuideShows() throws Exception {
+        for (Page.Block block : blocks) {
+            if (!block.language().equals("text")) {
+                new GuideProject(project).save(block);
+                isCompiled = false;
+                continue;
+            }
+            List<Page.Command> commands = new Page("```\n" + block.code() + "\n```").commands();
+            assertFalse(commands.isEmpty(), "output without a command: " + block.code());
+            for (Page.Command command : commands) {
+                assertEquals(command.output(), execute(command.line()).stripTrailing(), command.line());
+            }
+        }
+
+        assertEquals(List.of("LockFieldNew"), Page.matches("\\[(Lock\\w+)]", String.join("", rejected)));
+    }
+
+    @Test
+    void commandsThatNeedAClusterHaveOptionsThatExist() {
+        List<String> commands = blocks.stream()
+                .filter(block -> block.language().equals("sh"))
+                .flatMap(block -> block.code().lines())
+                .filter(line -> line.startsWith("wirecord "))
+                .toList();
+
+        assertFalse(commands.isEmpty());
+        commands.forEach(
+                line -> Wirecord.commandLine().parseArgs(arguments(line).toArray(String[]::new)));
+    }
+
+    @Test
+    void theReadmeShowsTheEventOfTheGuide() {
+        String guide =
+                Page.withoutWhitespace(blocks.stream().map(Page.Block::code).collect(joining()));
+        List<String> shown = Page.readme().section("Store events").blocks("java");
+
+        assertEquals(2, shown.size());
+        shown.forEach(code -> assertTrue(guide.contains(Page.withoutWhitespace(code)), code));
+    }
+
+    private String execute(String command) throws Exception {
+        if (command.matches("mvn( -q)? compile")) {
+            return compile();
+        }
+        if (command.startsWith(RUN)) {
+            assertEquals("", isCompiled ? "" : compile());
+            return run(command.substring(RUN.length()), List.of());
+        }
+        if (command.startsWith("wirecord ")) {
+            return run(Wirecord.class.getName(), arguments(command));
+        }
+        if (command.startsWith("cat ")) {
+            return Files.readString(project.resolve(command.substring("cat ".length())));
+        }
+        assertTrue(command.startsWith("ls "), "unsupported command: " + command);
+        try (Stream<Path> files = Files.list(project.resolve(command.substring("ls ".length())))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.startsWith("."))
+                    .sorted()
+                    .collect(joining("\n"));
+        }
+    }
+
+    private static List<String> arguments(String command) {
+        return Page.matches("('[^']*'|\"[^\"]*\"|\\S+)", command).stream()
+                .skip(1)
+                .map(argument -> argument.replaceAll("^['\"]|['\"]$", ""))
+                .toList();
+    }
+
+    /** Compiles the project with the arguments of its pom, and returns the diagnostics. */
+    private String compile() throws IOException {
+        Path target = project.resolve("target");
+        List<String> options = new ArrayList<>();
+        for (String argument : Page.matches("<arg>(.*?)</arg>", Files.readString(project.resolve("pom.xml")))) {
+            options.add(argument.replace("${project.basedir}", project.toString())
+                    .replace("${project.build.directory}", target.toString())
+                    .replace("${lock.mode}", "update"));
+        }
+        options.addAll(List.of(
+                "-s",
+                Files.createDirectories(target.resolve("generated-sources/annotations"))
+                        .toString()));
+        options.addAll(
+                List.of("-d", Files.createDirectories(target.resolve("classes")).toString()));
+        // From JDK 23 on, javac looks for processors only if an option enables them.
+        options.addAll(List.of("-processorpath", CLASS_PATH));
+        List<Path> sources = JavaSource.under(project.resolve("src/main/java")).stream()
+                .map(JavaSource::file)
+                .toList();
+        String lockBefore = lock();
+
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        DiagnosticCollector<JavaFileObject> reported = new DiagnosticCollector<>();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            isCompiled = compiler.getTask(
+                            null, files, reported, options, null, files.getJavaFileObjectsFromPaths(sources))
+                    .call();
+        }
+
+        String messages = reported.getDiagnostics().stream()
+                .map(diagnostic -> diagnostic.getMessage(Locale.ROOT))
+                .collect(joining("\n"));
+        if (!isCompiled) {
+            rejected.add(messages);
+            assertEquals(lockBefore, lock(), "a failed build must not change the lock");
+        }
+        return messages;
+    }
+
+    private String lock() throws IOException {
+        Path file = project.resolve("wire.lock");
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    private String run(String mainClass, List<String> arguments) throws Exception {
+        Path output = project.resolve("target/stdout.txt");
+        Path errors = project.resolve("target/stderr.txt");
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                project.resolve("target/classes") + File.pathSeparator + CLASS_PATH,
+                mainClass));
+        command.addAll(arguments);
+        Process process = new ProcessBuilder(command)
+                .directory(project.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(2, TimeUnit.MINUTES), mainClass + " timed out");
+            assertEquals(0, process.exitValue(), Files.readString(errors));
+        } finally {
+            process.destroyForcibly();
+        }
+        return String.join("\n", Files.readAllLines(output));
+    }
+}
