@@ -44,6 +44,10 @@ import java.util.Optional;
  * </ul>
  *
  * <p>Immutable and thread-safe.
+ *
+ * <p>Map keys are deduplicated. If a wrapper record or adapter rejects a default, no response can be created. Give such
+ * a field a valid {@code defaultValue}, make it {@code Optional}, or build the response yourself. Otherwise the server,
+ * proxy and mock log a warning and close the connection.
  */
 public final class ErrorResponses {
 

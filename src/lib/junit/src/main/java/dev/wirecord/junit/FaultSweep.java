@@ -35,6 +35,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>Runs are sequential and time out after 60 seconds each. {@link Execution} and {@link Timeout} on the test method
  * override that.
+ *
+ * <p>A class-level or global timeout does not override that default. For code that ignores interrupts, use
+ * {@code threadMode = SEPARATE_THREAD}. Setup and teardown methods need their own timeout. An assumption may skip the
+ * warm-up run.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -51,6 +55,20 @@ public @interface FaultSweep {
      * today. It implies {@link #fatalErrors}, adds rebalances and the loss of an {@code acks=1} record, and fails if a group stalls
      * or the assertions cannot have seen a duplicate write. Clients with which the test only feeds or observes the application get
      * no faults.
+     *
+     * <p>Without this option, a sweep keeps its faults and checks from release to release, and its summary names what
+     * it leaves out. With it, a strict mock with a share group also gets leader moves.
+     *
+     * <p>A group stalls if it kept polling and committed all records in the clean run, but does not do so within 10
+     * seconds plus ten quiet periods. That is checked at the first {@code verify} and after the test method. A consumer
+     * may stop after a fatal error, and a live one need not repeat a failed commit.
+     *
+     * <p>A duplicate is missed if the test got a record but not its duplicate, in a topic that had no equal records in
+     * the clean run. The check passes if any run saw a duplicate in that topic and passed.
+     *
+     * <p>A client gets no faults if test code calls its constructor, other code creates clients too, and it only writes
+     * topics that those read, or reads topics that they write. This works for the Java clients in the test's JVM.
+     * Otherwise, add and read test data with {@link MockBroker#topic}.
      */
     boolean strict() default false;
 
@@ -60,6 +78,9 @@ public @interface FaultSweep {
     /**
      * Returns the duration of an outage in milliseconds. Clients retry during an outage, so it reaches the application only
      * if it exceeds their timeouts, such as the producer's {@code delivery.timeout.ms}.
+     *
+     * <p>The producer requires {@code delivery.timeout.ms >= linger.ms + request.timeout.ms}. On a busy machine a short
+     * client timeout can expire without a fault, so raise it together with this duration.
      */
     long outageMillis() default 2000;
 
@@ -67,12 +88,28 @@ public @interface FaultSweep {
      * Returns whether Produce requests also get errors that producers do not retry, before or after the records are written.
      * They reach the application's error handling with default timeouts. A run passes if the test throws the client's exception,
      * or an exception caused by it.
+     *
+     * <p>The Java producer retries for two minutes by default, which hides every retriable fault from the application.
+     * When a test throws, its later assertions are skipped. To check an invariant anyway, catch the exception or assert
+     * in {@code finally}. In a strict sweep, a run also passes if Kafka Streams has stopped without committing its
+     * input.
      */
     boolean fatalErrors() default false;
 
     /**
      * Returns for how many milliseconds the clients must be quiet before the test reads the mock. While a failed request has not
      * been retried, or a consumer has yet to commit, the sweep waits six times as long. Raise it for an application with slow processing or a long backoff.
+     *
+     * <p>Heartbeats, empty polls, Metadata refreshes and repeated requests are not work. The wait also ends when no
+     * client is connected. The longer wait for a commit does not apply if the consumer did not commit within that time
+     * in the clean run, as with auto-commit. Reads inside rules do not wait.
+     *
+     * <p>For clients that never pause, a wait ends ten quiet periods after the fault, and {@code verify} after ten
+     * quiet periods. All other waits of a run together have the same limit, so a test can read in a loop. Waits count
+     * towards the test's own timeouts; a value of 1 makes them negligible.
+     *
+     * <p>The sweep also waits after the test method, and warns if more records arrive than in the clean run. A
+     * redelivery or a periodic status record is not a bug, so the run does not fail.
      */
     long quietMillis() default 500;
 }

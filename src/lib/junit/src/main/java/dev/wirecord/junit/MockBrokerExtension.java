@@ -24,6 +24,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * </pre>
  *
  * <p>Thread-safe.
+ *
+ * <p>The mock is closed after the test's {@code AutoClose} fields.
  */
 public final class MockBrokerExtension implements BeforeEachCallback, ParameterResolver {
 

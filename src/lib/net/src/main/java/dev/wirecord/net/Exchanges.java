@@ -34,6 +34,10 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <p>Thread-safe.
+ *
+ * <p>The history takes at most 64 MiB or a quarter of the heap. An exchange has a response only once that has been
+ * written to the client's socket. Without the history, after {@code history(false)} on the builder, {@code await}
+ * throws.
  */
 public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 

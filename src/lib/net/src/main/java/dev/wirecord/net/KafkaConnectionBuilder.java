@@ -58,6 +58,9 @@ public final class KafkaConnectionBuilder {
      * Sets the timeout of {@link #open}: DNS lookup, TCP, TLS, ApiVersions and authentication together. The addresses of a
      * host share it. It also applies to each re-authentication. The default is 30 seconds.
      *
+     * <p>Addresses are tried in order, each with an equal share of the remaining time. A failed authentication is not
+     * retried.
+     *
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public KafkaConnectionBuilder connectTimeout(Duration timeout) {
@@ -101,6 +104,9 @@ public final class KafkaConnectionBuilder {
     /**
      * Enables TLS with the context's trust store, and with its client certificate if the broker requests one (mutual
      * TLS). The broker's certificate must match the host name.
+     *
+     * <p>With TLS 1.3, a rejected client certificate shows only at the first request. With {@link #versions} and
+     * without SASL, {@link #open} sends none, so the first {@code send} fails instead.
      */
     public KafkaConnectionBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
@@ -114,6 +120,13 @@ public final class KafkaConnectionBuilder {
      * <pre>{@code
      * KafkaConnection.to("kafka.example.com:9093").tls(context).sasl(SaslLogin.scramSha512("alice", password)).open();
      * }</pre>
+     *
+     * <p>If sessions expire, one request is in flight, plus one for each request timeout that fits into the rest of the
+     * session. When Produce requests with {@code acks=0} fill this limit, the connection sends ApiVersions to learn
+     * that the broker has read them.
+     *
+     * <p>A token supplier or {@code SaslClient} runs on the thread that calls {@link #open}, and later on the
+     * connection's writer thread. The connect timeout does not interrupt it.
      */
     public KafkaConnectionBuilder sasl(SaslLogin login) {
         sasl = Objects.requireNonNull(login, "login");

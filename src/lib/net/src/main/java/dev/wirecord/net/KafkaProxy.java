@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default it listens on the loopback interface, uses plaintext on both sides, and passes SASL authentication through to
  * the brokers; see {@link #builder}.
+ *
+ * <p>In the cluster's bootstrap servers, an address may have the form {@code PLAINTEXT://host:port}. As in
+ * kafka-clients, the scheme is ignored.
  */
 public final class KafkaProxy implements ScriptedBroker {
 
@@ -76,6 +79,13 @@ public final class KafkaProxy implements ScriptedBroker {
     /**
      * Returns the bootstrap address. It leads to any responsive bootstrap server, even while faults are injected into
      * others.
+     *
+     * <p>Servers are tried in order, and later clients try a failed one last. A server is skipped if it does not accept
+     * the connection within 5 seconds. If the client's first request is ApiVersions, a server is also skipped if it
+     * closes the connection or does not respond within 5 seconds. No other request is ever sent again.
+     *
+     * <p>The last candidate is not skipped for being slow. If it is down, or silent for 30 seconds, the proxy returns
+     * to the first server that timed out, if any.
      */
     @Override
     public String address() {
@@ -124,6 +134,8 @@ public final class KafkaProxy implements ScriptedBroker {
      * request is not handled, and its client sees the connection close. Do not call this from a filter or rule, which it would wait
      * for.
      *
+     * <p>A client that keeps sending is served for half of the timeout.
+     *
      * @return false if responses were still due at the timeout, or the thread was interrupted
      * @throws IllegalArgumentException if the timeout is negative
      */
@@ -133,7 +145,12 @@ public final class KafkaProxy implements ScriptedBroker {
         return isFinished;
     }
 
-    /** Closes all connections, after forwarding the acks=0 requests that have arrived. Forwarding stops after 5 seconds. */
+    /**
+     * Closes all connections, after forwarding the acks=0 requests that have arrived. Forwarding stops after 5 seconds.
+     *
+     * <p>Those requests are forwarded without injected delays, because their producers will not retry. Requests for a
+     * silenced broker are dropped.
+     */
     @Override
     public void close() {
         server.close();

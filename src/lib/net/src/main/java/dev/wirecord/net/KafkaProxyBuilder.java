@@ -68,7 +68,11 @@ public final class KafkaProxyBuilder {
         return this;
     }
 
-    /** Enables TLS for clients, with the context's certificate. */
+    /**
+     * Enables TLS for clients, with the context's certificate.
+     *
+     * <p>The proxy connects to a broker only after the client's TLS handshake.
+     */
     public KafkaProxyBuilder tls(SSLContext context) {
         tls = Objects.requireNonNull(context, "context");
         return this;
@@ -227,6 +231,13 @@ public final class KafkaProxyBuilder {
     /**
      * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster
      * when the first client does.
+     *
+     * <p>On a fixed port, brokers get their ports in the order of node ids, so an unchanged cluster has the same ports
+     * after a restart. The client id of that Metadata request is {@code wirecord-proxy}. If the cluster is down, or
+     * needs SASL and there is no {@link #clusterSasl}, the ports open with the first response that names the brokers.
+     * Calling {@link KafkaProxy#broker} before then takes the next port for that broker.
+     *
+     * <p>The proxy cannot detect a loop through port forwarding or another proxy.
      *
      * @throws IllegalArgumentException if an upstream address is that of the proxy itself
      * @throws IllegalStateException if client certificates are required without TLS for clients, or there is a session

@@ -104,6 +104,8 @@ public final class KafkaServer implements ScriptedBroker {
      * request is not handled, and its client sees the connection close. Do not call this from a handler, which it would wait
      * for.
      *
+     * <p>A client that keeps sending is served for half of the timeout.
+     *
      * @return false if responses were still due at the timeout, or the thread was interrupted
      * @throws IllegalArgumentException if the timeout is negative
      */

@@ -179,6 +179,9 @@ public final class KafkaServerBuilder {
      * A later call for the same request replaces the range. The range may exceed the versions of Kafka 4.4, but a
      * {@link #release} caps it.
      *
+     * <p>A server that restricts SaslHandshake to version 0 does not advertise SaslAuthenticate, so clients send raw
+     * tokens.
+     *
      * @param request the request record, which {@link #start} looks up in the registry
      * @throws IllegalArgumentException unless {@code 0 <= lowest <= highest <= 32767}
      */

@@ -236,6 +236,9 @@ public final class MockBroker implements ScriptedBroker {
     /**
      * Stops a broker. Its connections close, and other brokers take over its partition leaderships and coordinator
      * roles. In strict mode this is a controlled shutdown: its replicas keep their records, and miss later ones.
+     *
+     * <p>The broker is fenced: Metadata omits it and lists its replicas as offline. New partitions get a replica on it
+     * only if too few brokers are running, or by a manual assignment that also names a running broker.
      */
     public void stopBroker(int broker) {
         List<Transport> connections = lock.call(() -> {
@@ -304,6 +307,10 @@ public final class MockBroker implements ScriptedBroker {
      * {@link #advance}. Topics, configs, groups, producer ids, open transactions and connections stay, and offsets keep counting.
      *
      * <p>A consumer that has not fetched all records gets OFFSET_OUT_OF_RANGE, and applies its {@code auto.offset.reset}.
+     *
+     * <p>Like {@link #reset}, this method has three steps, between which requests can arrive: the rules, the cluster
+     * state and the exchanges. In strict mode it starts all brokers together, so that a replica with all committed
+     * records leads, and also deletes the records above the high watermark.
      */
     public void clear() {
         rules.reset();

@@ -217,6 +217,9 @@ public final class MockBrokerBuilder {
      * </ul>
      *
      * <p>The short heartbeat intervals and the initial rebalance delay of 0 stay; {@link #config} sets them.
+     *
+     * <p>The internal topics have 50 partitions by default, and stay empty. With
+     * {@code offsets.topic.replication.factor=1}, a group is unavailable while its broker is stopped.
      */
     public MockBrokerBuilder strict(boolean enabled) {
         isStrict = enabled;
@@ -275,6 +278,13 @@ public final class MockBrokerBuilder {
      *
      * <p>As in Kafka, a value must be within its bounds, which {@link #start} checks.
      *
+     * <p>Other values that describe the mock are {@code auto.leader.rebalance.enable=false},
+     * {@code log.cleaner.enable=false}, {@code process.roles=broker,controller} and
+     * {@code group.coordinator.rebalance.protocols=classic,consumer,share}. {@code offsets.retention.minutes},
+     * {@code transactional.id.expiration.ms}, {@code producer.id.expiration.ms} and
+     * {@code log.retention.check.interval.ms} are accepted from Kafka's default up, because offsets and ids never
+     * expire and retention applies only in {@link MockBroker#advance}.
+     *
      * @throws IllegalArgumentException if the config is not supported, or the value is invalid or would not be honored
      */
     public MockBrokerBuilder config(String name, String value) {
@@ -311,6 +321,8 @@ public final class MockBrokerBuilder {
      *
      * <p>Behavior and config defaults remain those of Kafka 4.4, and versions that Kafka 4 removed remain unsupported.
      *
+     * <p>The mock logs one warning for each API version that it rejects.
+     *
      * @throws IllegalArgumentException if the release is unknown or older than 0.11
      */
     public MockBrokerBuilder release(String version) {
@@ -321,6 +333,8 @@ public final class MockBrokerBuilder {
     /**
      * Sets the storage limit of all topics together; 256 MiB by default. Above it, producers get POLICY_VIOLATION and
      * fail at once.
+     *
+     * <p>The mock logs one warning when it is full.
      */
     public MockBrokerBuilder maxStoredBytes(long bytes) {
         if (bytes < 0) {
@@ -367,6 +381,8 @@ public final class MockBrokerBuilder {
      * Sets the codecs for rules and exchanges; {@link CodecRegistry#load()} by default. Kafka's own are used for the
      * APIs that the registry lacks. For built-in handling, a message that the registry replaces is converted to Kafka's
      * in the nearest version that Kafka has.
+     *
+     * <p>If that would lose a field that is not ignorable, the client gets UNKNOWN_SERVER_ERROR.
      */
     public MockBrokerBuilder registry(CodecRegistry newRegistry) {
         registry = Catalog.complete(Objects.requireNonNull(newRegistry, "registry"));

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * kafka.topic("orders").produce("17", "two apples");
  * List<MockRecord> produced = kafka.topic("invoices").await(1, Duration.ofSeconds(10));
  * }</pre>
+ *
+ * <p>In strict mode, {@code produce} and {@code add} write to the leader like a producer with {@code acks=1}, or to the
+ * last leader if there is none. Reads see only the records below the high watermark.
  */
 @SuppressWarnings("exports") // callers do not need JSpecify
 public final class MockTopic {
@@ -252,6 +255,8 @@ public final class MockTopic {
     /**
      * Makes another broker the leader of a partition. Requests to the previous leader get NOT_LEADER_OR_FOLLOWER, except
      * for those that a follower serves.
+     *
+     * <p>With a stopped broker, the partition is unavailable. In strict mode, stop its replicas instead.
      *
      * @throws IllegalArgumentException if the partition does not exist, or the broker is not one of its replicas or, in strict mode, is not in sync
      */

@@ -9,6 +9,19 @@ import java.time.Duration;
 /**
  * A Kafka endpoint whose responses can be scripted with rules. A test written against this interface runs with a
  * {@link KafkaServer}, a {@link MockBroker}, or a real cluster behind a {@link KafkaProxy}.
+ *
+ * <h2>Ordering and closing</h2>
+ *
+ * <p>Responses are sent in request order. The {@code answerLater} handlers of one connection run concurrently, but the
+ * mock's built-in handling takes one request of a connection at a time.
+ *
+ * <p>When a client half-closes its connection or sends a malformed frame, or a rule disconnects it, earlier requests
+ * get their responses and later ones are not handled. That wait ends after 30 seconds without a response, because a
+ * half-close cannot be distinguished from a client that is gone. Until then the connection counts towards
+ * {@code maxConnections}. TLS 1.2 has no half-close, so such a client must read its responses first.
+ *
+ * <p>If a broker closes a proxy's connection while it owes no response, handlers get one second. {@link #close},
+ * {@link MockBroker#stopBroker} and {@link ProxiedBroker#refuse} do not wait for responses.
  */
 public interface ScriptedBroker extends AutoCloseable {
 
@@ -42,6 +55,9 @@ public interface ScriptedBroker extends AutoCloseable {
 
     /**
      * Waits until all rules have applied, for clients that run in the background.
+     *
+     * <p>This method does not wait for handlers that are still running. If a handler has assertions, {@link #await} its
+     * exchange first.
      *
      * @throws AssertionError naming the rules that did not apply within the timeout, or one in which an assertion
      *     failed

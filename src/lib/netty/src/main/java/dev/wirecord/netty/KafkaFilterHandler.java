@@ -47,6 +47,22 @@ import org.jspecify.annotations.Nullable;
  * <p>Filters are called on the handler's executor, normally the event loop, and their stages of {@code next.send} and {@code
  * context.send} complete there. They may send and complete on any thread. They see the client certificate that an {@link
  * SslHandler} in the pipeline has verified.
+ *
+ * <p><b>Executors.</b> If you add this handler with an {@code EventExecutorGroup}, set the child option
+ * {@code AUTO_READ} to false, so that nothing is read before a busy executor has added the handler.
+ *
+ * <p><b>Custom relays.</b> A response frame that matches no request closes the channel. Call {@code close()} when the
+ * broker's connection ends, and close that connection in {@code channelInactive}, after its pending writes.
+ *
+ * <p><b>Half-close and removal.</b> With half-closure, a request with {@code acks=0} is not lost when the producer
+ * closes right after sending it. The {@code ChannelInputShutdownEvent} is not passed on. Removing or replacing this
+ * handler closes the channel at once, so that no request bypasses the filters.
+ *
+ * <p><b>Buffers.</b> Filters read frames in place, and a composite buffer is merged first. The handler keeps the
+ * buffers until the filters are done with them, also after a timeout, and until all writes that refer to them have
+ * completed. A frame of up to 1 KiB is copied, which is cheaper than a view. A larger one is forwarded as a direct
+ * {@code CompositeByteBuf}. Its heap parts are copied to direct memory, because one heap component would make Netty
+ * copy the whole frame.
  */
 public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
@@ -258,7 +274,11 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
             return this;
         }
 
-        /** Sets a listener that is called on the event loop when a request that entered the chain ends. It must not block. */
+        /**
+         * Sets a listener that is called on the event loop when a request that entered the chain ends. It must not block.
+         *
+         * <p>The calls are not always in request order.
+         */
         public Builder metrics(Consumer<? super RequestMetrics> newListener) {
             listener = Objects.requireNonNull(newListener, "listener");
             return this;

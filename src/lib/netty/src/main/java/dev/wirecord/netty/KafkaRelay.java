@@ -38,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The relay connects at the first request, on the client's event loop, and stops reading from the broker while the client's
  * channel is not writable. When either connection ends, or the relay is removed after it has connected, it closes the other
  * connection after its pending writes. It logs the exceptions of both pipelines.
+ *
+ * <p>Responses may have up to 100 MiB, unless the bootstrap's handler adds another {@link KafkaFrameDecoder}. Netty's
+ * default resolver blocks the event loop, so pass a resolved address or set a resolver. The relay logs at most one
+ * client failure and one broker failure per second above DEBUG.
  */
 public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
@@ -63,6 +67,9 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
      *       KafkaFrameDecoder} with the default frame limit unless the pipeline already has one.
      *   <li>The channel type defaults to that of the client's channel. The event loop is always the client's.
      * </ul>
+     *
+     * <p>For TLS with host name verification, build the {@code SslContext} with
+     * {@code endpointIdentificationAlgorithm("HTTPS")}, and pass the broker's host and port to its {@code newHandler}.
      *
      * @throws IllegalArgumentException if the bootstrap has no remote address
      */

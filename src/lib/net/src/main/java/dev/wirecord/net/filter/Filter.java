@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  *
  * <p>One instance serves all connections, so it must be thread-safe; {@link #perConnection} creates one for each. It should not
  * block: on Netty it runs on an event loop.
+ *
+ * <p>Never wait for the stage of {@code next} or {@code context.send}. A filter runs on the threads that read requests
+ * and responses, and the timeout does not interrupt it.
  */
 @FunctionalInterface
 public interface Filter {
@@ -51,6 +54,16 @@ public interface Filter {
      * Filter.serve(QuotaRequest.class, (request, context) -> quotas.lookUp(request.topic()).thenApply(QuotaResponse::new));
      * }</pre>
      *
+     * <p>An ApiVersions response with an error stays unchanged. An older client gets the response in its version, so a
+     * newer field must be {@code ignorable}, or keep its default if {@code context.apiVersion()} lacks it.
+     *
+     * <p>With SASL, the API is served only after authentication. Put {@link #authorize} before this filter to check the
+     * fields that have an {@code entityType}. Put {@link #allowClientApis()} after it, or allow the API key.
+     *
+     * <p>If the registry lacks one of the records, a builder's {@code start()} or {@link FilterChain#withRegistry}
+     * throws {@code UnknownApiException}. Without either, or inside {@link #perConnection}, that error comes with the
+     * first client.
+     *
      * @param handler must be thread-safe and must not block. The connection's next request waits for its stage
      * @throws IllegalArgumentException if the request is a record of Kafka's catalog
      */
@@ -71,6 +84,25 @@ public interface Filter {
      * id that the broker does not know gets UNKNOWN_TOPIC_ID. As with a broker's ACLs, a classic consumer can join its group with
      * a denied topic in its subscription, and reads the others. Requests that name no such entity pass, so put {@link
      * #allowClientApis()} before it.
+     *
+     * <p>In custom messages and a fork's records, the policy sees only the fields that are marked with
+     * {@code entityType}. Resolved topic ids are cached per connection, up to 100,000. To deny by a request's content,
+     * create this filter inside a general one: {@code Filter.authorize(policy).filter(request, context, next)}.
+     *
+     * <p>Special cases:
+     *
+     * <ul>
+     *   <li>For Produce with {@code acks=0}, the rest is forwarded and the connection closes.
+     *   <li>A Fetch runs without a fetch session while it names a denied topic.
+     *   <li>A rejected ShareFetch partition is checked again in each request of its session, for up to 10,000
+     *       partitions.
+     *   <li>If the policy starts to deny a topic of a fetch or share session, the session is reset when the broker next
+     *       returns the topic. The client then gets the error.
+     *   <li>An unknown or denied topic in a heartbeat's assignment is dropped, and checked again with each heartbeat.
+     *   <li>Forgotten partitions of a fetch and owned partitions of a heartbeat pass, because they grant no access and
+     *       may belong to a deleted topic.
+     *   <li>If a later filter fails on the lookup of topic ids, the ids that are not cached get UNKNOWN_TOPIC_ID.
+     * </ul>
      */
     static Filter authorize(EntityPolicy policy) {
         return new AuthorizingFilter(policy);
@@ -80,6 +112,9 @@ public interface Filter {
      * Creates a filter that passes only the APIs of producers, consumers and share consumers, and those that manage their
      * topics, groups and transactions. The others get CLUSTER_AUTHORIZATION_FAILED: users, ACLs, quotas, reassignments, changes
      * to broker configs, Streams groups, the brokers' own APIs, custom APIs, and every API that Kafka adds later.
+     *
+     * <p>Also rejected are leader elections and the old AlterConfigs API. The APIs that describe the cluster and its
+     * configs pass.
      */
     static Filter allowClientApis() {
         return allowClientApis(apiKey -> false);

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * FilterCall call = connection.handle(frame, request -> completedFuture(request.respond(responseRecord)));
  * call.response().thenAccept(response -> write(response.buffers()));
  * }</pre>
+ *
+ * <p>A chain logs each exception class, and the timeout, once a minute for each API, with the number of failures in
+ * between. The other failures are logged at DEBUG.
  */
 public final class FilterChain {
 
@@ -128,6 +131,10 @@ public final class FilterChain {
      * <p>They limit the array elements, entities and header tags of a request, and the size of its error response. The proxy
      * and, by default, the Netty handler then also forward the custom requests of a connection one at a time, so a response must
      * not depend on a later request.
+     *
+     * <p>An API is custom unless its request has the API key and the message name of one of Kafka's, so a fork's
+     * {@code FetchRequest} is always limited. The frame size, the in-flight limits and the default read limits always
+     * apply.
      */
     public FilterChain withCustomApiLimits(boolean enabled) {
         Codecs known = codecs;
@@ -175,6 +182,13 @@ public final class FilterChain {
      * <p>Every client then has the rights of that login, so authenticate clients too: with {@link #withSasl(SaslUsers)}, mutual
      * TLS or a filter. Their SASL requests are no longer passed through. A warning is logged unless one of the filters is from
      * {@link Filter#allowClientApis}.
+     *
+     * <p>SASL requests of clients never reach the broker. Without termination they get ILLEGAL_SASL_STATE. If the
+     * broker rejects the gateway's credentials, the client gets no authentication error, because its own credentials
+     * are valid.
+     *
+     * <p>A connection re-authenticates before the first request in the second half of its session. A request that waits
+     * behind a slow one for the rest of the session closes the connection, and the client retries.
      *
      * @param logins returns the login for a client, such as one for its principal. It is called for each authentication, and
      *     may block

@@ -66,6 +66,10 @@ public final class FilterConnection implements AutoCloseable {
     /**
      * Sets the host name of the broker that requests are forwarded to. {@linkplain FilterChain#withUpstreamSasl Upstream SASL}
      * needs it for Kerberos, and with it no filter responds itself to a client without a valid SASL session with that broker.
+     *
+     * <p>A broker serves only one ApiVersions request before authentication. To check the session, the chain therefore
+     * sends two ApiVersions requests before a connection's first such response. If sessions expire, it sends one before
+     * each later response. If they do not, a principal from a filter or the transport replaces the check.
      */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");

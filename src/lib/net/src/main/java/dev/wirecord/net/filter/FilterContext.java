@@ -29,6 +29,9 @@ public interface FilterContext extends RequestContext {
     /**
      * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The
      * client never sees the response. A broker closes the connection if it does not support the version.
+     *
+     * <p>If SASL passes through, the broker also closes the connection if the request is sent during authentication or
+     * re-authentication.
      */
     <R> CompletionStage<R> send(KafkaRequest<R> request, int version);
 

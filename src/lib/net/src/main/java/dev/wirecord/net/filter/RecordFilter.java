@@ -11,6 +11,10 @@ import java.util.function.Predicate;
 /**
  * The filter that {@link Filter#records} creates. Immutable and thread-safe. It is cheap to create, so another filter can create
  * one for each request, such as after an asynchronous key lookup.
+ *
+ * <p>The mapper does not get the aborted records of a {@code read_committed} consumer. Each such batch reaches the
+ * consumer as one record without content, which it discards. Within a fetch session, the filter may reset the session
+ * to learn the consumer's offset.
  */
 public final class RecordFilter implements Filter {
 
@@ -33,6 +37,17 @@ public final class RecordFilter implements Filter {
      * Returns this filter with another limit on the uncompressed size of the batches that it reads or builds at a time.
      * The default is 16 MiB. A larger Produce request is forwarded in pieces, and a larger fetch is cut short; a batch that
      * exceeds the limit alone fails its partition.
+     *
+     * <p>A changed batch counts with its new size if that is larger, and each failed record adds 2 KiB. A record may
+     * have one header for every 128 bytes of the limit.
+     *
+     * <p>Each piece of a Produce request follows the response to the previous one, and the client gets one response.
+     * Later filters and rules see each piece as a request, with {@code acks=1} in place of 0 for all but the last. Each
+     * piece has the whole filter timeout. After 256 MiB in all, or 16 times the limit if that is more, the remaining
+     * partitions get MESSAGE_TOO_LARGE.
+     *
+     * <p>In a shortened fetch, the first partition is chosen at random so that none starves. For a share consumer the
+     * filter also lowers the size of later fetches, because each deferred record loses a delivery attempt.
      *
      * @throws IllegalArgumentException if the limit is not positive
      */

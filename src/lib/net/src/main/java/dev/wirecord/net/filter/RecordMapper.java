@@ -4,7 +4,13 @@ import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.record.Record;
 import java.io.IOException;
 
-/** Validates or changes one record for {@link Filter#records}. It must be thread-safe, and must not block. */
+/**
+ * Validates or changes one record for {@link Filter#records}. It must be thread-safe, and must not block.
+ *
+ * <p>Offsets, timestamps, sequence numbers and compression stay. Message formats 0 and 1 become format 2 if they are
+ * changed. The text of an exception other than {@link RecordRejectedException} goes only to the log, because it can
+ * contain secrets.
+ */
 @FunctionalInterface
 public interface RecordMapper {
 

@@ -24,6 +24,9 @@ import java.util.List;
  *
  * <p>Its frame, and the records and bytes in its {@link #body()}, can be views of a pooled network buffer. They are valid until
  * the stage that the filter returns has completed; {@link dev.wirecord.frame.Frames#copy} makes a copy that can be kept.
+ *
+ * <p>A changed frame still refers to the original records. They are copied if a later filter reads that frame, if some
+ * of its entities are rejected, and on the blocking sockets of proxy, server and mock.
  */
 public final class Request {
 

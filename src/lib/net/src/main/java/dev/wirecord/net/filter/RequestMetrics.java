@@ -5,6 +5,9 @@ import java.time.Duration;
 /**
  * The measurements of one finished request of a client.
  *
+ * <p>A filter's own requests are not reported, nor are frames that exceed {@code maxRequestBytes} or whose header
+ * cannot be read. Metrics need no filter, and do not stop a proxy from streaming.
+ *
  * @param apiKey the API key; -1 for a frame without a request header, such as a raw SASL token
  * @param apiVersion the API version; -1 if the key is
  * @param requestBytes the size of the client's frame, with its size prefix

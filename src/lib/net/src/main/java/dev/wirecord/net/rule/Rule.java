@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * on(FetchRequest.class).where(fetch -> fetch.maxWaitMs() > 100).delay(Duration.ofSeconds(2));
  * }</pre>
  *
+ * <p>Rules are thread-safe, and can be added at any time. While a handler blocks, only its own connection waits. Do not
+ * modify a response or its buffers after returning it. An ApiVersions response with UNSUPPORTED_VERSION is sent as v0
+ * (KIP-511), unless a handler returns a record other than the catalog's.
+ *
  * @param <Q> the request record
  * @param <R> the response record
  */
@@ -87,6 +91,10 @@ public final class Rule<Q, R> {
      * Restricts the rule to requests for a topic: by name, by id, or through their fetch session. {@link #fail} and {@link
      * #failAfterHandling} then fail only that topic, where the response has an error code for it; other actions apply to the whole
      * request. A pattern, or a request for all topics, does not match. A {@code KafkaServer} cannot resolve ids.
+     *
+     * <p>AlterReplicaLogDirs always fails as a whole. AddPartitionsToTxn is atomic, so its other topics get
+     * OPERATION_NOT_ATTEMPTED. The mock and the proxy resolve ids with a Metadata request on the client's connection,
+     * which rules and exchanges do not see.
      */
     public Rule<Q, R> forTopic(String name) {
         requireName(name, "topic name");
@@ -178,6 +186,9 @@ public final class Rule<Q, R> {
     /**
      * Responds asynchronously instead of passing the request to the broker. Responses are sent in request order, so
      * later ones wait for the stage.
+     *
+     * <p>The thread that completes the stage never writes to a socket, so a slow client cannot block it. It does run
+     * the {@link #change} of a newer rule.
      */
     public Rule<Q, R> answerLater(Function<? super Q, ? extends CompletionStage<? extends R>> answer) {
         return respond((request, context) -> answer.apply(request));

@@ -20,6 +20,10 @@ import javax.security.sasl.SaslServer;
  * server that delays only its own connection, and gateways run up to 64 steps of authentication at a time in a shared pool.
  * The user name that it gets is untrusted input. If it
  * throws, or returns null or an invalid credential, that is logged and the client gets the response for a wrong password.
+ *
+ * <p>An unknown user gets the same error as an incorrect password, at the same step. SCRAM reveals the salt and
+ * iteration count before that step, so an unknown user gets a decoy. Unlike stored salts, decoys change when the
+ * program restarts.
  */
 public final class SaslUsers {
     private static final String PLAIN = "PLAIN";
@@ -58,6 +62,9 @@ public final class SaslUsers {
 
     /**
      * Gets stored keys from a callback, for SCRAM-SHA-256 and SCRAM-SHA-512. PLAIN is not available.
+     *
+     * <p>Use one salt length and iteration count for all users, because decoys imitate the first credential that the
+     * callback returned for the mechanism. Until then they imitate Kafka's salts, with 4096 iterations.
      *
      * @param callback takes the user name and then the mechanism name, and returns the credential, or empty if there is none
      */
