@@ -27,6 +27,10 @@ import java.lang.annotation.Target;
  * and bytes are those of a record with one required component, {@code value}, of that interface.
  *
  * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
+ *
+ * <p>{@code nullable = "none"} makes a component required, and gives the field the default of its type. A boxed number,
+ * UUID, enum or date needs it to have a {@code defaultValue}. A record that both a message and an event use has the
+ * message's builder.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

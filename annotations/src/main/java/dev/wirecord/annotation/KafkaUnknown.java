@@ -24,6 +24,8 @@ import java.lang.annotation.Target;
  * @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
  * record Order(Status status, Payment payment) {}
  * }</pre>
+ *
+ * <p>The fallback has no {@link KafkaCode}.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

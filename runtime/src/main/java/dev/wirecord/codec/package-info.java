@@ -1,5 +1,14 @@
 /**
- * Codecs, and the registry that finds them by API key and version, by record or by name. Programs start here; {@link
- * dev.wirecord.codec.CodecProvider} and {@link dev.wirecord.codec.CodecEntries} are for generated code.
+ * Codecs, and the registry that finds them by API key and version, by record or by name.
+ *
+ * <p>Programs start with {@link dev.wirecord.codec.CodecRegistry}, which lists each {@link dev.wirecord.codec.Api} and
+ * {@link dev.wirecord.codec.CodecEntry}. {@link dev.wirecord.codec.MessageCodec} and
+ * {@link dev.wirecord.codec.VersionedCodec} encode and decode message bodies.
+ * {@link dev.wirecord.codec.NegotiatedVersions} chooses a version from a peer's
+ * {@link dev.wirecord.codec.ApiVersionRange}, and {@link dev.wirecord.codec.KafkaRequest} declares a request's response
+ * type.
+ *
+ * <p>Only generated code needs {@link dev.wirecord.codec.CodecProvider}, {@link dev.wirecord.codec.CodecEntries},
+ * {@link dev.wirecord.codec.Conversions} and {@link dev.wirecord.codec.TimeConversions}.
  */
 package dev.wirecord.codec;

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts keys or values between the serde's stored format and Connect data, for sinks and sources. It needs the
  * exported schema file, and none of the application's classes. Thread-safe once configured.
+ *
+ * <p>A value that passes through a sink and a source is rewritten as by a program with that record. This needs the
+ * producer's range in {@code version}, {@code keep.unknown.tags} for unknown tags, and no change by
+ * {@code decimal.scale} or {@code time.precision}.
  */
 @SuppressWarnings("exports") // JSpecify is not needed at run time.
 public final class WirecordConverter implements Converter, Versioned {
@@ -49,6 +53,16 @@ public final class WirecordConverter implements Converter, Versioned {
      * Serializes a {@code Struct}, or a {@code Map} with or without a schema. Null stays null. Topics that match
      * {@code json.topics} get plain JSON.
      *
+     * <p>Fields are matched by their JSON name or by the name of their component. A field accepts each Connect type
+     * that a sink can get for it, and its JSON forms.
+     * <ul>
+     *   <li>Optional, tagged and versioned fields may be missing or null. Any other missing field is an error, and so
+     *       is an unknown one.
+     *   <li>The default in the source's schema replaces a null, unless both sides can hold null.
+     *   <li>Debezium's date, time, duration and decimal types are accepted. A timestamp without a zone counts as UTC.
+     *       The time types of other connectors are rejected, because their unit is unknown.
+     * </ul>
+     *
      * @throws DataException if the value does not match the message
      */
     @Override
@@ -70,6 +84,12 @@ public final class WirecordConverter implements Converter, Versioned {
 
     /**
      * Deserializes any version of the message to a {@code Struct} of one schema. Null becomes {@link SchemaAndValue#NULL}.
+     *
+     * <p>One Connect schema covers all versions, so a sink sees no schema change while old and new producers run
+     * together. Tagged and versioned fields are optional in it, and a record that lacks one gets its default. Retired
+     * fields keep their columns.
+     *
+     * <p>An unknown version or value of a closed enum is an error, and so is an unknown sealed case that is not kept.
      *
      * @throws DataException if the bytes are not a valid value of the message
      */

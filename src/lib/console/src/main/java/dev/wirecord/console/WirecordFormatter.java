@@ -11,6 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Prints each record as one line of JSON in UTF-8, for {@code kafka-console-consumer --formatter}. A tombstone is
  * {@code null}, and an unreadable key or value is printed with the reason and its bytes. {@link WirecordReader} reads
  * the lines back.
+ *
+ * <p>Properties:
+ * <ul>
+ *   <li>{@code value.schema.file} and {@code key.schema.file} are the paths of the schema files. At least one is
+ *       required, and a key or value without a schema is text.
+ *   <li>{@code print.key}, {@code print.headers}, {@code print.timestamp}, {@code print.partition} and
+ *       {@code print.offset} print an envelope with that member and the value, if they are {@code true}. A key schema
+ *       turns on {@code print.key}.
+ * </ul>
+ *
+ * <p>The formatter and the reader ignore properties that they do not know, so one file can configure both.
  */
 public final class WirecordFormatter implements MessageFormatter {
 

@@ -10,6 +10,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one record from each line of JSON in UTF-8, for {@code kafka-console-producer --line-reader}. It accepts the
  * output of {@link WirecordFormatter}.
+ *
+ * <p>Properties:
+ * <ul>
+ *   <li>{@code value.schema.file} and {@code key.schema.file} are as for the formatter.
+ *   <li>{@code value.version} and {@code key.version} are the version ranges for lines without {@code _version}. The
+ *       default is {@code 1+} for an event, and otherwise all versions but a draft. For keys, use the range of the
+ *       topic's other producers.
+ *   <li>If {@code parse.key} or {@code parse.headers} is {@code true}, every line is an envelope. A key schema turns on
+ *       {@code parse.key}.
+ * </ul>
  */
 public final class WirecordReader implements RecordReader {
 

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * The format for a source: reads every version of a record, as {@link WirecordDeserializer} does. A tombstone emits nothing,
  * and an unreadable record fails the job unless it is {@linkplain #skippingUnreadable skipped}.
  *
+ * <p>This schema sees only the value. For keys, tombstones, offsets or a dead letter topic, use a
+ * {@code WirecordDeserializer} in a custom {@code KafkaRecordDeserializationSchema}.
+ *
  * @param <T> the record
  */
 public final class WirecordDeserializationSchema<T> implements DeserializationSchema<T> {

@@ -11,6 +11,35 @@ import org.jspecify.annotations.Nullable;
  * Type information that makes Flink use a record's codec, instead of Kryo, between operators and in state. A later generation
  * of the record can restore the state.
  *
+ * <p>Without a {@link WirecordTypeInfoFactory}, pass it to {@code returns} and to state descriptors. To apply a version
+ * range everywhere, return it from your own {@code TypeInfoFactory}. An event that has dropped version 1 requires such
+ * a factory.
+ *
+ * <p>A {@code KafkaUnknown} constant stays that constant in state, unless the record was compiled with an earlier
+ * Wirecord release. It is stored as the lowest unused code, or as the name {@code ?}. A sink rejects it.
+ *
+ * <h2>Records as keys</h2>
+ *
+ * <p>A key's {@code hashCode()} must be the same in every JVM and every release of the job. That of an enum or array
+ * differs between JVMs. So declare the method, with only the components of the first release. To keep the hash codes of
+ * an implicit method, start at 0 and compute {@code 31 * result + hash} for each old component.
+ *
+ * <p>A savepoint has sample keys with their hash codes, and the restore fails if the job computes others. If the
+ * constructors reject all samples, or the savepoint is from an earlier release, only a change in the components of an
+ * implicit method is detected. A {@code final} method counts as implicit.
+ *
+ * <p>A key must equal its decoded copy, so truncate its times if the codec does. RocksDB compares the bytes of keys,
+ * including those of a {@code MapState}.
+ *
+ * <h2>Table API</h2>
+ *
+ * <p>There is no format for Flink SQL. A stream becomes a table with one {@code RAW} column, {@code f0}. Declare that
+ * column as {@code DataTypes.of(Order.class)} to get a field for each component.
+ *
+ * <p>For enums, optionals, tagged fields and decimals, annotate the record with {@code @DataTypeHint(allowRawGlobally =
+ * HintFlag.TRUE, defaultDecimalPrecision = 18, defaultDecimalScale = 2)}. Inside a table, values have Flink's own
+ * encoding, with Kryo for {@code RAW} fields.
+ *
  * @param <T> the record
  */
 public final class WirecordTypeInfo<T> extends TypeInformation<T> {

@@ -21,6 +21,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Generated codecs call these methods. All are thread-safe, leave the position of a buffer unchanged, and throw
  * {@link IllegalArgumentException} for invalid input.
+ *
+ * <p>A {@code Double} or {@code Float} is written as by {@code toString()} since JDK 19, on every JDK. Other producers
+ * may use any whitespace, key order and escapes. Duplicate keys, trailing tokens and invalid UTF-8 are rejected.
+ *
+ * <p>Limits:
+ * <ul>
+ *   <li>The nesting depth is at most 256. A number has a scale from -10,000 to 10,000 and about 9,800 digits. Unpaired
+ *       surrogates are rejected.
+ *   <li>A null component is Kafka's null. A top-level JSON {@code null} is valid only for {@code JsonNode}.
+ *   <li>Kafka's default, empty bytes, is not JSON. A field that is tagged or missing in some version must therefore be
+ *       an {@code Optional} or default to null.
+ * </ul>
+ *
+ * <p>A Java module requires Jackson only if it uses {@code JsonNode}.
  */
 // Jackson is not required transitively. No method is overloaded, so only callers of the node methods need it.
 @SuppressWarnings("exports")

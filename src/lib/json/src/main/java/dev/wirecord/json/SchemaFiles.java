@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /**
  * Loads schema files at run time, without generated classes: those that {@code -Awirecord.export} writes, and Kafka's
  * own. Files may be in UTF-8 or UTF-16.
+ *
+ * <p>Unknown attributes are errors. So are more than 100 levels of nesting or 100,000 fields, counting a common struct
+ * once per use.
  */
 public final class SchemaFiles {
 

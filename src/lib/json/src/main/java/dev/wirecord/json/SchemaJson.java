@@ -52,6 +52,9 @@ public final class SchemaJson {
      * Converts a stored value to one line of JSON. Readable JSON with unknown tagged fields also has the member
      * {@code _version}, unless that would be the lowest version or the schema is from an earlier Wirecord release.
      *
+     * <p>Retired fields are shown, although {@code fromJson} does not write their values. An invalid time or decimal is
+     * shown in its default form.
+     *
      * @throws UnsupportedVersionException if the schema does not have the version in the prefix
      * @throws MalformedMessageException if the body is malformed or followed by trailing bytes
      */

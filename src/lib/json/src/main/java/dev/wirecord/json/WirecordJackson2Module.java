@@ -33,6 +33,13 @@ import org.jspecify.annotations.Nullable;
  *       unknown value is a string such as {@code "unknown(7)"}.
  *   <li>{@link TaggedFields} are left out, and are read as empty whatever the JSON has.
  * </ul>
+ *
+ * <p>In Spring Boot 3, declare the module as a bean.
+ *
+ * <p>Without the module, Jackson and Gson write an {@code OpenEnum} as an object, and read an unknown code 0 as no
+ * value. With Jackson, such map keys cannot be read, and neither can {@code TaggedFields} that were not empty. Gson
+ * reads those as empty, and reads a name that is not a constant as an {@code OpenEnum} without a value, which the codec
+ * rejects.
  */
 @SuppressWarnings("exports") // Only programs that use Jackson themselves need this class.
 public final class WirecordJackson2Module extends com.fasterxml.jackson.databind.Module {

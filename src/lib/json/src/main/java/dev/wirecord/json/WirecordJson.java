@@ -24,6 +24,9 @@ import dev.wirecord.json.internal.MissingFields;
  * writes wire values, so an {@code Instant} is a number and a {@code Map} is an array of entries; see
  * {@link #withReadableValues}. Arrays are limited to 1,000,000 elements in both directions. Immutable and thread-safe.
  *
+ * <p>A struct is limited to 10,000 tagged fields. The whole document is held in memory, so limit the size of untrusted
+ * input. Passwords and tokens are not redacted.
+ *
  * @param <T> the record of the message
  */
 public final class WirecordJson<T> {
@@ -62,6 +65,9 @@ public final class WirecordJson<T> {
     /**
      * Returns a converter that writes enums, error codes and Kafka's own enumerations by name. {@link #fromJson} always
      * accepts both names and numbers; Kafka's converters accept only numbers.
+     *
+     * <p>As in Kafka's messages, a {@code short} named {@code errorCode} counts as an error code. A code without a name
+     * stays a number.
      */
     public WirecordJson<T> withEnumNames() {
         return style == JsonStyle.WIRE ? new WirecordJson<>(codec, forms, JsonStyle.ENUM_NAMES) : this;
@@ -71,6 +77,9 @@ public final class WirecordJson<T> {
      * Returns a converter that writes each Java type in its usual JSON form: decimals as numbers, times in ISO 8601, UUIDs
      * with dashes, maps as objects, optionals as their value and enums by name. It also writes unknown tagged fields, so
      * that {@link #fromJson} returns a value with the same bytes. Kafka's converters cannot read this form.
+     *
+     * <p>On the way back, all NaNs become the same NaN. A decimal of more than 1,000 characters, or from 1E+308 on, is
+     * written as a string.
      */
     public WirecordJson<T> withReadableValues() {
         return new WirecordJson<>(codec, forms, JsonStyle.READABLE);
@@ -99,6 +108,24 @@ public final class WirecordJson<T> {
     /**
      * Parses one JSON object with wire values, readable values or a mix of both. Every field of the version is required
      * unless it is tagged or optional.
+     *
+     * <p>A field whose default is null may be omitted too, and retired fields are ignored. A decimal may be a string. A
+     * date and time may have a space for the {@code T}, and an offset such as {@code +0100}. A byte order mark is
+     * ignored, but duplicate keys and trailing text are errors.
+     *
+     * <p>These values are rejected, because reading them would need a guess or lose data:
+     * <ul>
+     *   <li>a date and time without a UTC offset, or a date alone, for a type that is an instant;
+     *   <li>an offset or zone that the type cannot hold, or an offset that contradicts the zone;
+     *   <li>a number with a fraction for a time or duration, and any number for a time that is a struct;
+     *   <li>a fraction of a millisecond for a field of milliseconds;
+     *   <li>months or years in a duration;
+     *   <li>the time that {@code absent} reserves;
+     *   <li>a name that matches several constants of an enum with codes, ignoring case, and none exactly.
+     * </ul>
+     *
+     * <p>For an enum with codes, an unknown name is always an error. An unknown code reads as the {@code KafkaUnknown}
+     * constant, which {@link #toJson} rejects, and an {@code OpenEnum} keeps it.
      *
      * @throws UnsupportedVersionException if the message does not have that version
      * @throws WirecordJsonException if the JSON is malformed or does not match the message. An exception from a record's

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * failure is a {@link SerializationException}. A result never shares memory with the input. Thread-safe and
  * serializable, as far as its {@linkplain #withFallback fallback} is.
  *
+ * <p>A consumer wraps the failure in a {@code RecordDeserializationException} with the offset and the original bytes.
+ * Its cause is the codec's or the constructor's exception.
+ *
  * @param <T> the record
  */
 @SuppressWarnings("exports") // JSpecify is not needed at run time.

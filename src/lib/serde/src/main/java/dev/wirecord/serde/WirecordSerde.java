@@ -21,6 +21,9 @@ import org.apache.kafka.common.serialization.Serializer;
  * range, a value that uses no new field keeps its bytes when the record gains a version: old readers still read it, keys
  * keep their partition, and joins keep matching.
  *
+ * <p>A Java-serialized copy keeps the record class and the versions, and uses the generation of the record that its own
+ * class loader has.
+ *
  * @param <T> the record
  */
 public final class WirecordSerde<T> implements Serde<T>, Serializable {

@@ -17,6 +17,10 @@ import java.util.Objects;
  * <p>Random values that a constructor or an adapter rejects are skipped. A record that rejects all of them needs an
  * example. Instances are immutable and thread-safe.
  *
+ * <p>In a named module, open the package to {@code dev.wirecord.testing} for the full comparison. Otherwise a record
+ * that is not public and exported is compared by its encoding, and by {@code equals} unless it contains arrays,
+ * floating-point numbers or dropped fields.
+ *
  * @param <T> the record of the message
  */
 public final class RoundTrip<T> {
@@ -52,7 +56,11 @@ public final class RoundTrip<T> {
         return new RoundTrip<>(codec, DEFAULT_SEED, DEFAULT_ITERATIONS, List.of());
     }
 
-    /** Returns a copy that uses the given seed for random values. The default is 0. */
+    /**
+     * Returns a copy that uses the given seed for random values. The default is 0.
+     *
+     * <p>The same seed, schema and Wirecord release give the same values.
+     */
     public RoundTrip<T> seed(long seed) {
         return new RoundTrip<>(codec, seed, iterations, examples);
     }
@@ -94,6 +102,17 @@ public final class RoundTrip<T> {
 
     /**
      * Runs the check, and stops at the first failure.
+     *
+     * <p>It checks that the bytes match the schema, and that the decoded copy equals the original and has the same
+     * encoding. Adjacent versions must encode the fields that they share to the same values. A version may drop an
+     * {@code ignorable} field that it lacks.
+     *
+     * <p>Arrays are compared by content, and a {@code Collection} in iteration order. NaN equals NaN, and -0.0 equals
+     * 0.0. An adapted class without {@code equals} is compared only by its encoding.
+     *
+     * <p>Rejected random values are skipped for up to ten attempts per iteration, and at least 2,000 per version. A
+     * version also needs an example if a collection, optional, nullable field or sealed case was accepted only when
+     * empty or unset. Fill its collections and optionals, because their elements may be checked nowhere else.
      *
      * @throws AssertionError if a value does not round-trip, no version can encode an example, or a version needs an
      *     example because its random values were rejected
