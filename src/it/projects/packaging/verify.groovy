@@ -1,10 +1,8 @@
-// What packaging.md shows is in this project, and its commands print what is in expected.txt.
+// Each way to package the program prints what is in expected.txt.
 def expected = new File(basedir, 'expected.txt').readLines()
 def page = new File(basedir, '../../../../site/reference/packaging.md').text
 def jdk = System.getProperty('java.home') + '/bin'
 
-def blocks = { language -> (page =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
-def unindented = { text -> text.readLines()*.trim().join('\n') }
 def output = { commands ->
     def shell = new ProcessBuilder('sh', '-ec', commands).directory(basedir).redirectErrorStream(true)
     shell.environment().merge('PATH', jdk) { path, own -> own + File.pathSeparator + path }
@@ -14,12 +12,17 @@ def output = { commands ->
 // exec:java printed them, too.
 assert new File(basedir, 'build.log').readLines().containsAll(expected)
 
-def configured = unindented(new File(basedir, 'pom.xml').text + new File(basedir, 'src/main/assembly/all.xml').text)
-assert blocks('xml').size() == 5
-blocks('xml').each { assert configured.contains(unindented(it)) }
+// The manual names these two settings, and links to this project for the rest.
+assert page.contains('`ServicesResourceTransformer`') && new File(basedir, 'pom.xml').text.contains('.ServicesResourceTransformer')
+assert page.contains('`metaInf-services`') && new File(basedir, 'src/main/assembly/all.xml').text.contains('>metaInf-services<')
 
-assert blocks('sh').size() == 4
-blocks('sh').each { assert output(it).readLines() == expected }
+def commands = [
+    'java -jar target/parcels-shaded.jar',
+    'java -jar target/parcels-1.0-all.jar',
+    'java -jar target/parcels-1.0-boot.jar',
+    'jlink --module-path target/parcels-1.0.jar:target/modules --add-modules org.example.parcels --launcher parcels=org.example.parcels/org.example.parcels.Main --output target/image && target/image/bin/parcels',
+]
+commands.each { assert output(it).readLines() == expected }
 
 // A jar whose service files were not merged has the last of them, or the first.
 def service = new File(basedir, 'target/unmerged/META-INF/services/dev.wirecord.codec.CodecProvider')
@@ -30,4 +33,4 @@ def unmerged = output('''
     jar uf target/unmerged.jar -C target/unmerged META-INF
     java -jar target/unmerged.jar
 ''')
-assert unmerged.contains(blocks('text')[0].trim())
+assert unmerged.contains("no codec for a request with API key 12; 1 codec provider was found, org.example.parcels.Codecs. Others may be missing because a dependency is, such as wirecord-catalog for Kafka's own APIs, or because several jars were made one without merging their META-INF/services/dev.wirecord.codec.CodecProvider")

@@ -5,7 +5,7 @@ def sources = new StringBuilder(new File(original, 'pom.xml').text)
 new File(original, 'src').eachFileRecurse { if (it.file) sources << '\n' << it.text }
 def unindented = { text -> text.readLines()*.trim().join('\n') }
 def project = unindented(sources.toString())
-['java', 'json', 'xml'].each { language ->
+['java', 'xml'].each { language ->
     def blocks = (page =~ /(?s)```${language}\n(.*?)```/).collect { it[1] }
     assert blocks.size() >= 1
     blocks.each { assert project.contains(unindented(it)) : it }

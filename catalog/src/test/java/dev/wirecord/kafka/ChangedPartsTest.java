@@ -70,12 +70,10 @@ class ChangedPartsTest {
     }
 
     private static MetadataResponse moved(MetadataResponse metadata, int port) {
-        // tag::manual[]
         MetadataResponse moved = MetadataResponseBuilder.from(metadata)
                 .brokers(each(
                         metadata.brokers(), broker -> change(broker).port(port).build()))
                 .build();
-        // end::manual[]
         return moved;
     }
 

@@ -21,15 +21,12 @@ import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
-import dev.wirecord.support.Repository;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -37,11 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The programs on the manual's pages about Kafka's APIs and the wire. */
+/** Runs typical uses of the catalog, including the examples of the manual. */
 class ManualTest {
-
-    private static final Path HEARTBEAT =
-            Repository.path("src/it/projects/catalog/src/main/java/org/example/Heartbeat.java");
 
     private final CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
     private final Frames frames = new Frames(registry);
@@ -58,12 +52,10 @@ class ManualTest {
                         .name("orders")
                         .build()))
                 .build();
-        // tag::manual[]
         NegotiatedVersions versions = registry.negotiate(served);
 
         int version = versions.bestFor(request);
         byte[] bytes = frames.encodeRequest(new RequestHeader(apiKey, version, correlationId, clientId), request);
-        // end::manual[]
         ByteBuffer afterSize = ByteBuffer.wrap(bytes).position(Integer.BYTES);
         assertEquals(
                 12,
@@ -76,16 +68,15 @@ class ManualTest {
                 new HeartbeatRequestBuilder().groupId("orders").build();
         // tag::manual[]
         ErrorResponses errors = new ErrorResponses(registry);
-        Optional<HeartbeatResponse> answer = errors.create(heartbeat, 4, KafkaError.REBALANCE_IN_PROGRESS);
+        Optional<HeartbeatResponse> response = errors.create(heartbeat, 4, KafkaError.REBALANCE_IN_PROGRESS);
         // end::manual[]
-        assertEquals(Errors.REBALANCE_IN_PROGRESS.code(), answer.orElseThrow().errorCode());
+        assertEquals(Errors.REBALANCE_IN_PROGRESS.code(), response.orElseThrow().errorCode());
     }
 
     @Test
     void aBatchThatKafkaReads() {
         byte[] key = "17".getBytes(StandardCharsets.UTF_8);
         byte[] value = "two apples".getBytes(StandardCharsets.UTF_8);
-        // tag::manual[]
         Records records = new RecordBatchBuilder()
                 .compression(Compression.GZIP)
                 .append(System.currentTimeMillis(), key, value)
@@ -96,7 +87,6 @@ class ManualTest {
                 System.out.println(record.offset() + ": " + record.valueLength() + " bytes");
             }
         }
-        // end::manual[]
         var read = MemoryRecords.readableRecords(records.buffer()).records().iterator();
         assertEquals(ByteBuffer.wrap(value), read.next().value());
         assertFalse(read.hasNext());
@@ -109,9 +99,7 @@ class ManualTest {
                 .append(2, (byte[]) null, null)
                 .append(3, null, new byte[] {3})
                 .build();
-        // tag::manual[]
         Records wanted = records.filter(record -> record.value() != null);
-        // end::manual[]
         List<Long> offsets = new ArrayList<>();
         MemoryRecords.readableRecords(wanted.buffer()).records().forEach(record -> offsets.add(record.offset()));
         assertEquals(List.of(0L, 2L), offsets);
@@ -124,10 +112,8 @@ class ManualTest {
                 .append(2, (byte[]) null, null)
                 .append(3, null, new byte[] {3})
                 .build();
-        // tag::manual[]
         ByteBuffer mask = StandardCharsets.UTF_8.encode("***");
         Records masked = records.map(record -> record.value() == null ? record : record.withValue(mask));
-        // end::manual[]
         List<ByteBuffer> values = new ArrayList<>();
         MemoryRecords.readableRecords(masked.buffer()).records().forEach(record -> values.add(record.value()));
         ByteBuffer asterisks = ByteBuffer.wrap(new byte[] {'*', '*', '*'});
@@ -174,13 +160,9 @@ class ManualTest {
 
     /** The manual may break lines elsewhere. */
     @ParameterizedTest
-    @CsvSource({"kafka.md, 3", "wire.md, 4", "entities.md, 1"})
+    @CsvSource({"kafka.md, 1", "entities.md, 1"})
     void everyProgramOfAPageIsInATest(String page, int count) {
-        List<String> tested = Stream.of(
-                        JavaSource.ofTest(ManualTest.class),
-                        JavaSource.ofTest(ChangedPartsTest.class),
-                        JavaSource.read(HEARTBEAT))
-                .flatMap(source -> source.examples().stream())
+        List<String> tested = JavaSource.ofTest(ManualTest.class).examples().stream()
                 .map(Page::withoutWhitespace)
                 .toList();
         List<String> programs = Page.read("reference/" + page).blocks("java");

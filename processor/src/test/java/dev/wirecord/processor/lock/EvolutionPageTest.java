@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Applies each section of the page to the locked first release, and checks the results in the comments. */
+/** Applies compatible edits to a locked first release, and checks the results in the comments. */
 @Tag("slow")
 @Tag("core")
 class EvolutionPageTest extends OrderFixture {
@@ -45,6 +45,80 @@ class EvolutionPageTest extends OrderFixture {
 
     private static final String OLD = "old.";
     private static final Page PAGE = Page.read("reference/evolution.md");
+
+    // The edits that the manual describes without code. A call that starts with "old." runs on the release before.
+    private static final Page EDITS = new Page("""
+            ## The first release
+            ```java
+            enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID }
+
+            @KafkaEvent
+            record Order(int cents, OpenEnum<Status> status, TaggedFields unknown) {}
+            ```
+            ```java
+            write(new Order(250, PAID, EMPTY)); // 0001 000000fa 010100 00
+            ```
+
+            ## Add a field
+            ```java
+            @KafkaEvent
+            record Order(int cents, OpenEnum<Status> status, @KafkaField(tag = 0) boolean gift, TaggedFields unknown) {}
+            ```
+            ```java
+            write(new Order(250, PAID, false, EMPTY));     // 0001 000000fa 010100 00
+            write(new Order(250, PAID, true, EMPTY));      // 0001 000000fa 010100 01000101
+            old.rewrite("0001 000000fa 010100 01000101");  // 0001 000000fa 010100 01000101
+            ```
+            ```java
+            @KafkaEvent(versions = "1-2")
+            record Order(
+                    int cents,
+                    OpenEnum<Status> status,
+                    @KafkaField(tag = 0) boolean gift,
+                    @KafkaField(versions = "2+") int discount,
+                    TaggedFields unknown) {}
+            ```
+            ```java
+            write(new Order(250, PAID, false, 0, EMPTY));         // 0001 000000fa 010100 00
+            write(new Order(250, PAID, false, 50, EMPTY));        // 0002 000000fa 010100 00000032 00
+            old.read("0002 000000fa 010100 00000032 00");         // UnsupportedVersionException
+            write("1-1", new Order(250, PAID, false, 50, EMPTY)); // UnsupportedVersionException
+            ```
+
+            ## Remove a field
+            ```java
+            @KafkaEvent
+            record Order(int cents, TaggedFields unknown) {
+                @KafkaRetired record Retired(@KafkaField(after = "cents") OpenEnum<Status> status) {}
+            }
+            ```
+            ```java
+            rewrite("0001 000000fa 010100 00");       // 0001 000000fa ff 00
+            old.read("0001 000000fa ff 00").status(); // null
+            ```
+
+            ## Add or remove a constant
+            ```java
+            enum Status { @KafkaCode(0) NEW, @KafkaCode(2) SHIPPED }
+            ```
+            ```java
+            write(new Order(250, OpenEnum.of(Status.SHIPPED), EMPTY)); // 0001 000000fa 010200 00
+            old.rewrite("0001 000000fa 010200 00");                    // 0001 000000fa 010200 00
+            read("0001 000000fa 010100 00").status();                  // unknown(1)
+            ```
+
+            ## Keep compiled callers working
+            ```java
+            @KafkaEvent
+            record Order(int cents, OpenEnum<Status> status, @KafkaField(tag = 0) boolean gift, TaggedFields unknown) {
+                public Order(int cents, OpenEnum<Status> status, TaggedFields unknown) {
+                    this(cents, status, false, unknown);
+                }
+            }
+            ```
+            """);
+
+    private static final Page RECIPES = new Page(PAGE.text() + EDITS.text());
     private static final Pattern TYPE_NAME = Pattern.compile("(?:record|enum) (\\w+)");
     private static final String CALLER = """
             import dev.wirecord.codec.MessageCodec;
@@ -85,7 +159,7 @@ class EvolutionPageTest extends OrderFixture {
     }
 
     static Stream<String> sectionsWithCode() {
-        return PAGE.sections().entrySet().stream()
+        return RECIPES.sections().entrySet().stream()
                 .filter(section -> !section.getValue().blocks().isEmpty())
                 .map(Map.Entry::getKey);
     }
@@ -93,7 +167,7 @@ class EvolutionPageTest extends OrderFixture {
     @ParameterizedTest
     @MethodSource("sectionsWithCode")
     void examplesCompileAndGiveTheResultsShown(String heading) throws Exception {
-        for (Page.Block block : PAGE.section(heading).blocks()) {
+        for (Page.Block block : RECIPES.section(heading).blocks()) {
             String text = block.code();
             if (TYPE_NAME.matcher(text).find()) {
                 release(text);
@@ -120,6 +194,8 @@ class EvolutionPageTest extends OrderFixture {
         releaseFirstBlock(WIDEN);
 
         assertResults("""
+                write(new Order(250L, PAID, EMPTY)); // 0001 000000fa 010100 00
+                write(new Order(1L << 32, PAID, EMPTY)); // 0002 00000000 010100 0000000100000000 00
                 write(new Order(0L, PAID, EMPTY)); // 0001 00000000 010100 00
                 write(new Order(2147483647L, PAID, EMPTY)); // 0001 7fffffff 010100 00
                 write(new Order(-2147483648L, PAID, EMPTY)); // 0001 80000000 010100 00
@@ -136,7 +212,7 @@ class EvolutionPageTest extends OrderFixture {
     }
 
     private void releaseFirstBlock(String heading) throws IOException {
-        release(PAGE.section(heading).blocks().get(0).code());
+        release(RECIPES.section(heading).blocks().get(0).code());
     }
 
     private Workspace latest() {

@@ -1,11 +1,9 @@
 package dev.wirecord.samples.manual;
 
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldType;
@@ -19,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,28 +50,16 @@ class AnnotationsPageTest {
 
     @ParameterizedTest
     @MethodSource("annotations")
-    void everyAttributeIsListedWithItsDefault(Class<?> annotation) {
-        Map<String, String> declared = Stream.of(annotation.getDeclaredMethods())
-                .collect(toMap(
-                        attribute -> "`" + attribute.getName() + "`",
-                        attribute -> attribute.getDefaultValue() == null
-                                ? "required"
-                                : "`" + literal(attribute.getDefaultValue()) + "`"));
+    void everyAttributeIsListed(Class<?> annotation) {
+        Set<String> declared =
+                Stream.of(annotation.getDeclaredMethods()).map(Method::getName).collect(toSet());
 
         assertEquals(
-                declared, section(annotation).rows().stream().collect(toMap(row -> row.get(0), row -> row.get(1))));
-    }
-
-    @ParameterizedTest
-    @MethodSource("annotations")
-    void everyEnumConstantIsListed(Class<?> annotation) {
-        List<String> listed = Page.code(section(annotation).text());
-
-        Stream.of(annotation.getDeclaredMethods())
-                .map(Method::getReturnType)
-                .filter(Class::isEnum)
-                .flatMap(type -> Stream.of(type.getEnumConstants()))
-                .forEach(constant -> assertTrue(listed.contains(constant.toString()), constant::toString));
+                List.of(declared),
+                page.section("Overview").rows().stream()
+                        .filter(row -> row.get(0).equals("`@" + annotation.getSimpleName() + "`"))
+                        .map(row -> Set.copyOf(Page.code(row.get(2))))
+                        .toList());
     }
 
     @Test
@@ -137,10 +122,6 @@ class AnnotationsPageTest {
                 CompiledMessage.of(directory, suppress + "char field").diagnostics());
     }
 
-    private Page section(Class<?> annotation) {
-        return page.section("@" + annotation.getSimpleName());
-    }
-
     private CompiledMessage compile(List<String> components) throws IOException {
         assertFalse(components.isEmpty(), "the table has no examples");
         return CompiledMessage.of(directory, components.toArray(String[]::new));
@@ -153,15 +134,5 @@ class AnnotationsPageTest {
                     .collect(joining(", ", "struct {", "}"));
         }
         return type instanceof ArrayType array ? "[]" + describe(array.element()) : type.kafkaName();
-    }
-
-    private static String literal(Object value) {
-        if (value instanceof Object[] array) {
-            return Stream.of(array).map(AnnotationsPageTest::literal).collect(joining(", ", "{", "}"));
-        }
-        if (value instanceof Class<?> type) {
-            return type.getName() + ".class";
-        }
-        return value instanceof String ? "\"" + value + "\"" : value.toString();
     }
 }

@@ -18,7 +18,6 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteWriter;
-import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
@@ -40,13 +39,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of types.md and compares their code and output with the page. */
+/** Checks the encodings and limits that types.md states. */
 @Tag("slow")
 class TypesPageTest {
 
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
 
-    // tag::manual[]
     public enum Status {
         @KafkaCode(0)
         NEW,
@@ -58,9 +56,7 @@ class TypesPageTest {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Result(Status status, KafkaError error) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaValue
     public record Sku(String value) {
         public Sku {
@@ -69,27 +65,19 @@ class TypesPageTest {
             }
         }
     }
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Price(BigDecimal amount) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Replica(
             Optional<String> rack,
             OptionalInt lag,
             @KafkaField(absent = "-1") OptionalInt epoch) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Cart(Map<Sku, Short> items) {}
-    // end::manual[]
 
-    // tag::manual[]
     sealed interface Payment {
         @KafkaCode(0)
         record Card(String token) implements Payment {}
@@ -104,9 +92,7 @@ class TypesPageTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
     record Bill(
             Payment payment, @KafkaField(versions = "1+") Optional<Payment> refund) {}
-    // end::manual[]
 
-    // tag::manual[]
     static final class Locales {
         static String toWire(Locale locale) {
             return locale.toLanguageTag();
@@ -119,14 +105,10 @@ class TypesPageTest {
 
     @KafkaEvent(adapters = Locales.class)
     record Translated(List<Locale> languages) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaEvent
     record Shipped(Long id, String source, int count, Instant at) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaEvent
     sealed interface OrderEvent {
         @KafkaCode(0)
@@ -138,14 +120,10 @@ class TypesPageTest {
         @KafkaUnknown
         record Other(TaggedFields fields) implements OrderEvent {}
     }
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Update(OpenEnum<Status> status) {}
-    // end::manual[]
 
-    // tag::manual[]
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Category(
             String name, @KafkaField(adapter = Nested.class) List<Category> children) {}
@@ -180,9 +158,8 @@ class TypesPageTest {
             }
         }
     }
-    // end::manual[]
 
-    /** The name that the generated codec has if the record is a top-level class, as on the page. */
+    /** The name that the generated codec has if the record is a top-level class. */
     private static final class CategoryCodec {
         static final MessageCodec<Category> INSTANCE = TypesPageTest_CategoryCodec.INSTANCE;
     }
@@ -201,18 +178,28 @@ class TypesPageTest {
             TypesPageTest_TranslatedCodec.INSTANCE);
 
     @Test
-    void examplesPrintWhatThePageShows() {
+    void examplesHaveTheExpectedBytes() {
         StringWriter printed = new StringWriter();
         examples(new PrintWriter(printed));
 
-        assertEquals(
-                String.join("\n", page.blocks("text")).lines().toList(),
-                printed.toString().lines().toList());
-    }
-
-    @Test
-    void pageShowsTheExamples() {
-        assertEquals(normalized(JavaSource.ofTest(getClass()).examples()), normalized(page.blocks("java")));
+        assertEquals("""
+                01 00 00 00 00 00 00 00 07 00 00 00 00 00 02 01 00 00 00 00 00 00 00 01 00 00 00 05 00 00
+                Paid[cents=2]
+                01 00 2a
+                Result[status=UNKNOWN, error=UNKNOWN_SERVER_ERROR]
+                Update[status=unknown(9)] Optional.empty
+                09
+                01
+                00 00 00 02 00 00 00 02 07 cf
+                00 00 00 02 00 00 00 00
+                00 01 61 01 00 00 00 07 00 00 00 05
+                ff ff ff ff ff ff ff
+                00 00 00 02 00 01 61 00 01 00 01 62 00 02
+                01 01 02 01 00 00
+                01 05 02 01 00 00
+                items[0].key
+                java.lang.IllegalArgumentException: sku must not be empty
+                """.lines().toList(), printed.toString().lines().toList());
     }
 
     @Test
@@ -273,53 +260,35 @@ class TypesPageTest {
     }
 
     private void examples(PrintWriter out) {
-        // tag::manual[]
         out.println(encode(new Shipped(7L, null, 2, Instant.ofEpochSecond(1, 5))));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(decode(OrderEvent.class, "01 01 06 01 00 00 00 02 00 00"));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(encode(new Result(Status.PAID, KafkaError.INVALID_REQUEST)));
         out.println(decode(Result.class, "09 70 00"));
-        // end::manual[]
 
-        // tag::manual[]
         Update update = decode(Update.class, "09");
         out.println(update + " " + update.status().constant());
         out.println(encode(update));
         out.println(encode(new Update(OpenEnum.of(Status.PAID))));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(encode(new Price(new BigDecimal("19.99"))));
         out.println(encode(new Price(new BigDecimal("0.00"))));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(encode(new Replica(Optional.of("a"), OptionalInt.of(7), OptionalInt.of(5))));
         out.println(encode(new Replica(Optional.empty(), OptionalInt.empty(), OptionalInt.empty())));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(encode(new Cart(Map.of(new Sku("b"), (short) 2, new Sku("a"), (short) 1))));
-        // end::manual[]
 
-        // tag::manual[]
         out.println(encode(new Bill(new Payment.Cash(), Optional.empty())));
         out.println(encode(decode(Bill.class, "01 05 02 01 00 00"))); // unknown case 5
-        // end::manual[]
 
-        // tag::manual[]
         try {
             decode(Cart.class, "00 00 00 01 00 00 00 02");
         } catch (MalformedMessageException e) {
             out.println(e.fieldPath().orElseThrow());
             out.println(e.getCause());
         }
-        // end::manual[]
     }
 
     @SuppressWarnings("unchecked") // records are final, so the runtime class is T
@@ -333,9 +302,5 @@ class TypesPageTest {
 
     private <T> VersionedCodec<T> firstVersion(Class<T> type) {
         return registry.codec(type).at(registry.codec(type).versions().lowest());
-    }
-
-    private static List<String> normalized(List<String> examples) {
-        return examples.stream().map(Page::withoutWhitespace).sorted().toList();
     }
 }

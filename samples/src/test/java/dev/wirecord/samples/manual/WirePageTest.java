@@ -10,7 +10,6 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.support.Page;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -57,13 +56,10 @@ class WirePageTest {
     }
 
     @Test
-    void constructorExceptionHasTheDocumentedContext() {
+    void constructorExceptionNamesTheMessageAndVersion() {
         Exception error = assertThrows(IllegalArgumentException.class, () -> orders.decode(new byte[] {-1}));
         String context = error.getSuppressed()[0].getMessage();
 
-        assertTrue(
-                Page.code(Page.read("reference/wire.md").section("Errors").text())
-                        .contains(context),
-                context);
+        assertEquals("while decoding Order v0", context);
     }
 }

@@ -4,8 +4,6 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 
-// tag::manual[]
 @KafkaMessage(type = MessageType.REQUEST, apiKey = 1300, versions = "0-1", flexible = "1+")
 public record LeaseRequest(
         String name, @KafkaField(versions = "1+") int ttlMs) {}
-// end::manual[]

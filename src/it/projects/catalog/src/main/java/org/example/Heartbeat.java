@@ -14,7 +14,6 @@ public final class Heartbeat {
     private Heartbeat() {}
 
     public static void main(String[] args) {
-        // tag::manual[]
         Frames frames = new Frames(CodecRegistry.load());
         HeartbeatRequest request =
                 new HeartbeatRequestBuilder().groupId("orders").generationId(5).build();
@@ -24,6 +23,5 @@ public final class Heartbeat {
         if (body instanceof HeartbeatRequest heartbeat) {
             System.out.println(heartbeat.groupId() + " is in generation " + heartbeat.generationId());
         }
-        // end::manual[]
     }
 }

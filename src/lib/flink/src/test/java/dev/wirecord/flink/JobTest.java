@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the job of flink.md on a MiniCluster and a real broker, and upgrades it to the page's next generation. */
+/** Runs the job of flink.md on a MiniCluster and a real broker, and upgrades its records. */
 @Tag("broker")
 class JobTest {
 
@@ -55,6 +55,67 @@ class JobTest {
     private static final TaggedFields UNKNOWN = TaggedFields.of(TaggedField.of(7, (byte) 1));
     private static final TopicPartition TOTALS = new TopicPartition("totals", 0);
 
+    private static final String CUSTOMER = """
+            @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+            public record Customer(String name) {
+                @Override
+                public int hashCode() {
+                    return name.hashCode();
+                }
+            }
+            """;
+
+    private static final String ORDER_BODY = """
+            {
+                public Customer key() {
+                    return new Customer(customer);
+                }
+
+                public Order plus(Order next) {
+                    return new Order(customer, quantity + next.quantity, unknown);
+                }
+            }
+            """;
+
+    private static final String NEXT_ORDER = """
+            @TypeInfo(WirecordTypeInfoFactory.class)
+            @KafkaEvent(versions = "1-2")
+            public record Order(
+                    String customer,
+                    int quantity,
+                    @KafkaField(versions = "2+") Optional<String> note,
+                    TaggedFields unknown) {
+                public Customer key() {
+                    return new Customer(customer);
+                }
+
+                public Order plus(Order next) {
+                    return new Order(customer, quantity + next.quantity, next.note.or(this::note), unknown);
+                }
+            }
+            """;
+
+    // Continues the example with the source and the value format.
+    private static final String REST_OF_JOB = """
+            SerializationSchema<Customer> keys = WirecordSerializationSchema.of(Customer.class, "0+");
+            KafkaSink<Order> sink = KafkaSink.<Order>builder()
+                    .setBootstrapServers(bootstrapServers)
+                    .setRecordSerializer(KafkaRecordSerializationSchema.<Order>builder()
+                            .setTopic("totals")
+                            .setKeySerializationSchema((Order order) -> keys.serialize(order.key()))
+                            .setValueSerializationSchema(values)
+                            .build())
+                    .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
+                    .setTransactionalIdPrefix("totals")
+                    .setProperty("transaction.timeout.ms", "900000")
+                    .build();
+
+            env.fromSource(source, WatermarkStrategy.noWatermarks(), "orders").uid("orders")
+                    .keyBy(Order::key)
+                    .reduce(Order::plus).uid("totals")
+                    .sinkTo(sink).uid("sink");
+            """;
+
     @TempDir
     Path directory;
 
@@ -63,12 +124,9 @@ class JobTest {
     @Test
     @SuppressWarnings("try") // MiniCluster.close declares Exception.
     void nextGenerationRestoresTheSavepointAndWritesEachTotalOnce() throws Exception {
-        String customer = example("Keys", 0);
-        Generation first = compile("first", example("A job", 0), customer);
-        Generation next = compile(
-                "next",
-                example("Savepoints", 0),
-                customer.replace("\"0\"", "\"0-1\"").replace("name) {", """
+        Generation first = compile("first", example(0).replace("{}", ORDER_BODY), CUSTOMER);
+        Generation next =
+                compile("next", NEXT_ORDER, CUSTOMER.replace("\"0\"", "\"0-1\"").replace("name) {", """
                         name, @KafkaField(versions = "1+") String region) {
                             public Customer(String name) { this(name, ""); }
                         """));
@@ -119,21 +177,21 @@ class JobTest {
             assertEquals(2 * CUSTOMERS, committed.size());
             assertEquals(Set.copyOf(expected), totals);
             assertEquals(CUSTOMERS, keys.size());
-            // Only the totals with a note need version 1.
+            // Only the totals with a note need version 2.
             assertEquals(
                     CUSTOMERS / 2,
-                    committed.stream().filter(record -> record.value()[1] == 1).count());
+                    committed.stream().filter(record -> record.value()[1] == 2).count());
         }
     }
 
-    private static String example(String section, int index) {
-        return PAGE.section(section).blocks("java").get(index);
+    private static String example(int index) {
+        return PAGE.blocks("java").get(index);
     }
 
     private Generation compile(String name, String order, String customer) throws Exception {
         String job =
                 "public class Job { public static void define(StreamExecutionEnvironment env, String bootstrapServers) {"
-                        + example("A job", 1) + "}}";
+                        + example(1) + REST_OF_JOB + "}}";
         return Generation.compile(directory.resolve(name), order, customer, job);
     }
 
@@ -188,7 +246,7 @@ class JobTest {
 
     /** Writes the orders to both partitions in turn, each after a tombstone. */
     private void produce(Generation generation, List<Object> orders) throws Exception {
-        WirecordSerializer<Object> serializer = WirecordSerializer.of(generation.type("Order"), "0+");
+        WirecordSerializer<Object> serializer = WirecordSerializer.of(generation.type("Order"));
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrapServers, "linger.ms", 0),
                 new ByteArraySerializer(),

@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The first example of serde.md, as one of the {@link ClientPrograms}. */
+/** Stores an event and skips a JSON record, as one of the {@link ClientPrograms}. */
 final class EventProgram {
 
     @KafkaEvent
@@ -27,12 +27,10 @@ final class EventProgram {
 
     static void skipAForeignRecord(String bootstrapServers, String topic) throws Exception {
         Map<String, Object> configs = Map.of("bootstrap.servers", bootstrapServers);
-        // tag::manual[]
         Serde<Order> orders = WirecordSerde.of(Order.class);
 
         var producer = new KafkaProducer<>(configs, new StringSerializer(), orders.serializer());
         var consumer = new KafkaConsumer<>(configs, new StringDeserializer(), orders.deserializer());
-        // end::manual[]
         try (producer;
                 consumer;
                 var json = new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
@@ -42,7 +40,9 @@ final class EventProgram {
             var error = assertThrows(RecordDeserializationException.class, () -> Topics.read(consumer, topic, 0, 1));
 
             assertEquals(
-                    Manual.PAGE.blocks("text").get(0),
+                    "Failed to deserialize data from topic orders: Order: unsupported version; "
+                            + "the data has version 31522 and this reader supports versions 1. "
+                            + "Likely cause: the data is JSON from another serializer",
                     assertInstanceOf(SerializationException.class, error.getCause())
                             .getMessage()
                             .replace(topic, "orders"));

@@ -6,7 +6,6 @@ import dev.wirecord.schema.Versions;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +18,10 @@ class ManualTest {
     @Test
     void encodesWithoutAClient() {
         Order order = new Order("tea", 3, Optional.empty());
-        // tag::manual[]
         ToIntFunction<Order> version = OrderCodec.INSTANCE.lowestVersionIn(Versions.parse("1+"));
 
         byte[] bytes = OrderCodec.INSTANCE.encodeWithVersion(order, version.applyAsInt(order));
         Order decoded = OrderCodec.INSTANCE.decodeWithVersion(bytes);
-        // end::manual[]
 
         assertEquals("000104746561000000030000", HexFormat.of().formatHex(bytes));
         assertEquals(order, decoded);
@@ -32,8 +29,7 @@ class ManualTest {
 
     @Test
     void theStoredFormatShowsTheBytesOfTheFirstRecord(@TempDir Path directory) throws Exception {
-        Class<?> type = Generation.compile(
-                directory.resolve("first"), "Order", Manual.records().get(0));
+        Class<?> type = Generation.compile(directory.resolve("first"), "Order", UpgradeTest.FIRST_ORDER);
         String shown = String.join("", Page.matches("\\| `([0-9a-f ]+)` \\|\n", Manual.PAGE.text()));
 
         Object order = WirecordDeserializer.of(type)
@@ -46,15 +42,7 @@ class ManualTest {
 
     @Test
     void everyJavaExampleIsFromATest() {
-        List<String> tested = new ArrayList<>();
-        for (Class<?> type : List.of(EventProgram.class, ManualTest.class)) {
-            tested.addAll(JavaSource.ofTest(type).examples());
-        }
-
-        // UpgradeTest compiles the records from the page.
-        List<String> shown = new ArrayList<>(Manual.PAGE.blocks("java"));
-        shown.removeAll(Manual.records());
-        assertEquals(tested, shown);
+        assertEquals(List.of(), Manual.PAGE.blocks("java"));
         assertEquals(JavaSource.ofTest(ShopListener.class).examples(), Manual.SPRING.blocks("java"));
     }
 }

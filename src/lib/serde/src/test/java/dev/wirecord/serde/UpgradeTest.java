@@ -33,11 +33,38 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes two instances of a Kafka Streams application and of a Spring listener through the rolling upgrade of serde.md, on
- * a real broker. The generations of the record are the manual's, compiled separately against one wire lock.
+ * Takes two instances of a Kafka Streams application and of a Spring listener through a rolling upgrade, on a real
+ * broker. The generations of the record are compiled separately against one wire lock.
  */
 @Tag("broker")
 class UpgradeTest {
+
+    static final String FIRST_ORDER = """
+            @KafkaEvent
+            public record Order(String customer, int quantity, Status status) {
+                public enum Status { NEW, PAID }
+            }
+            """;
+
+    private static final String OLD_ORDER = """
+            @KafkaEvent
+            public record Order(String customer, int quantity, OpenEnum<Status> status, TaggedFields unknown) {
+                public enum Status { NEW, PAID }
+            }
+            """;
+
+    private static final String NEW_ORDER = """
+            @KafkaEvent(versions = "1-2")
+            public record Order(
+                    String customer,
+                    int quantity,
+                    OpenEnum<Status> status,
+                    @KafkaField(tag = 0) String coupon,
+                    @KafkaField(versions = "2+") String note,
+                    TaggedFields unknown) {
+                public enum Status { NEW, PAID, SHIPPED }
+            }
+            """;
 
     private static final int ORDERS = 100;
     private static final int CUSTOMERS = 10;
@@ -68,14 +95,12 @@ class UpgradeTest {
 
     @BeforeEach
     void compileAndConnect() throws Exception {
-        List<String> records = Manual.records();
         Path file = directory.resolve("wire.lock");
         String lock = "-Awirecord.lock=" + file;
-        assertEquals(3, records.size());
-        Generation.compile(directory.resolve("first"), "Order", records.get(0), lock);
-        oldOrder = Generation.compile(directory.resolve("old"), "Order", records.get(1), lock);
+        Generation.compile(directory.resolve("first"), "Order", FIRST_ORDER, lock);
+        oldOrder = Generation.compile(directory.resolve("old"), "Order", OLD_ORDER, lock);
         Files.writeString(file, Files.readString(file).replace("as enum", "as enum fallback 1+"));
-        newOrder = Generation.compile(directory.resolve("new"), "Order", records.get(2), lock);
+        newOrder = Generation.compile(directory.resolve("new"), "Order", NEW_ORDER, lock);
         topics = new ShopTopics(bootstrapServers);
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrapServers, "linger.ms", 0),

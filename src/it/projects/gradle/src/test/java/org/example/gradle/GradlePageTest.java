@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The build files of the manual's page about Gradle, each with sources that need what it declares. */
 class GradlePageTest {
 
+    private static final Page PAGE = Page.read("reference/gradle.md");
     private static final Path PROJECTS = Repository.path("src/it/projects");
 
     @TempDir
@@ -29,14 +30,16 @@ class GradlePageTest {
     @TempDir
     private Path folder;
 
-    /** The build files in the order of the page. */
-    private GradleProject project(int index) throws IOException {
-        Files.writeString(folder.resolve("build.gradle"), buildFiles().get(index));
+    private GradleProject project(String buildFile) throws IOException {
+        Files.writeString(folder.resolve("build.gradle"), buildFile);
         return new GradleProject(folder, home);
     }
 
+    /** Returns the page's build file, alone and with the addition for custom schemas. */
     static List<String> buildFiles() {
-        return Page.read("reference/gradle.md").blocks("kotlin");
+        List<String> blocks = PAGE.blocks("kotlin");
+        assertEquals(2, blocks.size());
+        return List.of(blocks.get(0), blocks.get(0) + "\n" + blocks.get(1));
     }
 
     private void copy(Path from, Path to) throws IOException {
@@ -70,14 +73,14 @@ class GradlePageTest {
 
         ExitCode code = new K2JVMCompiler().exec(new PrintStream(messages), arguments.toArray(String[]::new));
 
-        assertEquals(4, files.size());
         assertEquals(ExitCode.OK, code, messages.toString());
     }
 
     @Test
     void catalog() throws IOException {
         copy(PROJECTS.resolve("catalog/src"), folder.resolve("src"));
-        GradleProject project = project(0);
+        String dependency = Page.matches("`(implementation\\(.*?)`", PAGE.text()).get(0);
+        GradleProject project = project(buildFiles().get(0) + "\ndependencies { " + dependency + " }");
 
         project.compile("compileJava");
 
@@ -88,22 +91,26 @@ class GradlePageTest {
 
     @Test
     void ownMessages() throws IOException {
-        Page page = Page.read("reference/messages.md");
-        Path source = folder.resolve("src/main/java/Greeting.java");
-        Files.createDirectories(source.getParent());
-        Files.writeString(source, page.blocks("java").get(0));
-        GradleProject project = project(1);
+        Page page = Page.read("guide/01-first-message.md");
+        for (String listing : page.blocks("java")) {
+            Path source = folder.resolve(listing.substring("// ".length(), listing.indexOf('\n')));
+            Files.createDirectories(source.getParent());
+            Files.writeString(source, listing);
+        }
+        List<Page.Command> commands = page.commands();
+        String output = commands.get(commands.size() - 1).output();
+        GradleProject project = project(buildFiles().get(0));
 
         project.compile("compileJava");
 
-        assertEquals(page.blocks("text").get(0) + "\n", project.run("main", "Greeting"));
-        assertTrue(Files.readString(folder.resolve("wire.lock")).contains("GreetRequest: request 1000, versions 0-1"));
+        assertEquals(output + "\n", project.run("main", "shop.Lookup"));
+        assertTrue(Files.readString(folder.resolve("wire.lock")).contains("StockRequest: request 1100, versions 0"));
     }
 
     @Test
     void versionsTestsAndOptions() throws IOException {
         copy(PROJECTS.resolve("gradle/parcels"), folder);
-        GradleProject project = project(2);
+        GradleProject project = project(buildFiles().get(0));
 
         project.compile("compileJava");
         project.compile("compileTestJava");
@@ -121,7 +128,7 @@ class GradlePageTest {
         Path description = folder.resolve("src/main/java/org/example/parking/package-info.java");
         Files.createDirectories(description.getParent());
         Files.copy(PROJECTS.resolve("schemas/src/main/java/org/example/parking/package-info.java"), description);
-        GradleProject project = project(3);
+        GradleProject project = project(buildFiles().get(1));
 
         project.compile("compileJava");
 

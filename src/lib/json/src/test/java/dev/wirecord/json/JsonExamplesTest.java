@@ -1,9 +1,6 @@
 package dev.wirecord.json;
 
-import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaMessage;
@@ -11,8 +8,6 @@ import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.schema.Versions;
-import dev.wirecord.support.JavaSource;
-import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,16 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of json.md and compares their code and output with the page. */
-class JsonPageTest {
-
-    private static final Page PAGE = Page.read("reference/json.md");
+/** Checks the exact output of typical conversions. */
+class JsonExamplesTest {
 
     enum Status {
         @KafkaCode(0)
@@ -46,23 +38,22 @@ class JsonPageTest {
     record Invoice(BigDecimal total, LocalDate due, OptionalInt priority, Map<String, String> labels) {}
 
     @Test
-    void examplesPrintWhatThePageShows(@TempDir Path schemas) throws IOException {
+    void examplesPrintTheExpectedText(@TempDir Path schemas) throws IOException {
         Files.writeString(
                 schemas.resolve("Order.json"),
                 SchemaPrinter.print(CodecRegistry.load().codec(Order.class).schema()));
         StringWriter printed = new StringWriter();
         runExamples(new PrintWriter(printed), schemas);
-        assertEquals(
-                PAGE.blocks("text").stream().flatMap(String::lines).toList(),
-                printed.toString().lines().toList());
-    }
-
-    @Test
-    void everyExampleIsInThisFile() {
-        String source = withoutWhitespace(JavaSource.ofTest(JsonPageTest.class).text());
-        List<String> examples = PAGE.blocks("java");
-        assertFalse(examples.isEmpty());
-        examples.forEach(code -> assertTrue(source.contains(withoutWhitespace(code)), code));
+        assertEquals("""
+                {"id":7,"status":1}
+                {"id":7,"status":"PAID"}
+                Order[id=8, status=NEW]
+                {"total":{"scale":2,"unscaled":"B88="},"due":19753,"priority":null,"labels":[{"key":"a","value":"b"}]}
+                {"total":19.99,"due":"2024-01-31","priority":null,"labels":{"a":"b"}}
+                0000000000000000000701
+                {"id":7,"status":"PAID"}
+                Order v0, staus: Order has no such member; did you mean status?
+                """.lines().toList(), printed.toString().lines().toList());
     }
 
     private static void runExamples(PrintWriter out, Path schemas) {

@@ -1,4 +1,4 @@
-package dev.wirecord.samples.greeting;
+package dev.wirecord.samples.manual;
 
 import static dev.wirecord.support.Page.withoutWhitespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.samples.orders.OrderSample;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
-import dev.wirecord.support.Repository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,20 +17,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What README and manual show is what is compiled and run here and in the newcomer project of the catalog. */
+/** Compares the README and the manual with the samples that are compiled and run here. */
 class ReadmeTest {
-
-    private static final String SOURCE = "src/main/java/dev/wirecord/samples/greeting/Greeting.java";
 
     private static final String CHANGE = "src/test/java/dev/wirecord/samples/inventory/ChangedLinesTest.java";
 
-    private static final Path NEWCOMER = Repository.path("src/it/projects/catalog");
-
-    /** Worked out from the protocol guide: compact string "Ada", int32 3, no tagged fields. */
-    private static final String OUTPUT = "044164610000000300\nGreetRequest[name=Ada, times=3]\n";
-
     private static final Page README = Page.readme();
-    private static final Page MESSAGES = Page.read("reference/messages.md");
+    private static final Page GENERATED_CODE = Page.read("reference/generated-code.md");
     private static final Page CATALOG = Page.read("reference/kafka.md");
     private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
 
@@ -57,15 +49,9 @@ class ReadmeTest {
     }
 
     @Test
-    void codeIsThatOfTheSampleAndOfATest() {
+    void nestedChangeIsFromATest() {
         String change = region(Path.of(CHANGE));
-        assertEquals(List.of(region(Path.of(SOURCE)), change), MESSAGES.blocks("java"));
-    }
-
-    @Test
-    void codeIsThatOfTheNewcomerProject() {
-        String program = region(NEWCOMER.resolve("src/main/java/org/example/Heartbeat.java"));
-        assertEquals(program, CATALOG.blocks("java").get(0));
+        assertEquals(List.of(change), GENERATED_CODE.blocks("java"));
     }
 
     private static String region(Path source) {
@@ -78,20 +64,9 @@ class ReadmeTest {
     }
 
     @Test
-    void outputIsThatOfTheSample() {
-        assertEquals(OUTPUT, outputOf(Greeting::main));
-        assertEquals(List.of(OUTPUT), outputs(MESSAGES));
-    }
-
-    @Test
-    void outputIsThatOfTheNewcomerProject() throws IOException {
-        assertEquals(List.of(Files.readString(NEWCOMER.resolve("expected.txt"))), outputs(CATALOG));
-    }
-
-    @Test
     void versionsAreThoseOfTheBuild() throws IOException {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
-        assertEquals(List.of(build, build), versions(CATALOG.text()));
+        assertEquals(List.of(build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
         assertEquals(
                 List.of(build), versions(Page.read("guide/01-first-message.md").text()));

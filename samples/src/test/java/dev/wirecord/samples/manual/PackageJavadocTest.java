@@ -1,0 +1,27 @@
+package dev.wirecord.samples.manual;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that a package with types for different audiences tells who needs each of them. */
+class PackageJavadocTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"codec", "frame", "io", "schema", "type"})
+    void linksEveryExportedTypeOnce(String name) {
+        // ApiTest compares this description with the classes. A nested type belongs to its enclosing type.
+        List<String> exported =
+                Page.matches("(?m)^(?:[a-z]+ )+" + name + "\\.(\\w+)", Repository.read("src/it/api/runtime.txt"));
+        String javadoc = Repository.read("runtime/src/main/java/dev/wirecord/" + name + "/package-info.java");
+        List<String> linked = Page.matches("dev\\.wirecord\\." + name + "\\.(\\w+)", javadoc);
+
+        assertEquals(
+                exported.stream().distinct().sorted().toList(),
+                linked.stream().sorted().toList());
+    }
+}
