@@ -107,7 +107,7 @@ class EvolutionPageTest extends OrderFixture {
             read("0001 000000fa 010100 00").status();                  // unknown(1)
             ```
 
-            ## Keep compiled callers working
+            ## Keep the old constructor
             ```java
             @KafkaEvent
             record Order(int cents, OpenEnum<Status> status, @KafkaField(tag = 0) boolean gift, TaggedFields unknown) {
@@ -185,7 +185,7 @@ class EvolutionPageTest extends OrderFixture {
         releaseFirstBlock("Add a field");
         assertEquals("NoSuchMethodError", run(caller, 0, latest()));
 
-        releaseFirstBlock("Keep compiled callers working");
+        releaseFirstBlock("Keep the old constructor");
         assertEquals("0001" + "000000fa" + "010100" + "00", run(caller, 0, latest()));
     }
 
