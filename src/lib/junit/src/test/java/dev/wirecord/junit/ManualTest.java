@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
-import dev.wirecord.support.Repository;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -36,15 +35,10 @@ class ManualTest {
 
     @Test
     void everyJavaBlockIsInTheExample() {
-        String source = withoutWhitespace(JavaSource.ofTest(ManualExample.class).text()
-                + JavaSource.read(
-                                Repository.path("src/it/projects/springboot/src/test/java/org/example/OrderSweep.java"))
-                        .text());
+        String source = withoutWhitespace(JavaSource.ofTest(ManualExample.class).text());
         assertFalse(PAGE.blocks("java").isEmpty());
         for (String block : PAGE.blocks("java")) {
-            // The example is in the package of these two.
-            String code = block.replaceAll("import dev\\.wirecord\\.junit\\.(FaultSweep|MockBrokerExtension);", "");
-            assertTrue(source.contains(withoutWhitespace(code)), block);
+            assertTrue(source.contains(withoutWhitespace(block)), block);
         }
     }
 }

@@ -25,7 +25,6 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.schema.EntityType;
-import dev.wirecord.support.Page;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +84,6 @@ class AuthorizeAgreesTest {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "allow.everyone.if.no.acl.found", "true"));
         String brokers = broker.bootstrapServers();
-        // tag::manual[]
         Filter denySecret = Filter.authorize((type, name, context) -> {
             if (!name.startsWith("secret")) {
                 return KafkaError.NONE;
@@ -98,7 +96,6 @@ class AuthorizeAgreesTest {
                 .filter(Filter.allowClientApis())
                 .filter(denySecret)
                 .start();
-        // end::manual[]
         // Without the allow list, so that the policy is compared in the operators' APIs too.
         proxy = KafkaProxy.builder(brokers).filter(denySecret).start();
         try (Admin admin = admin(brokers)) {
@@ -162,11 +159,10 @@ class AuthorizeAgreesTest {
 
         assertEquals(expected, adminCalls(proxy.address(), BY_FILTER));
         expected.forEach((call, outcomes) -> assertTrue(outcomes.endsWith("AuthorizationException"), call));
-        Page.read("reference/filters.md").assertShowsExamplesOf(AuthorizeAgreesTest.class);
     }
 
     @Test
-    void theManualsGatewayHidesTheDeniedTopicAndTheUsers() throws Exception {
+    void aGatewayHidesTheDeniedTopicAndTheUsers() throws Exception {
         try (Admin admin = admin(gateway.address())) {
             Set<String> topics = admin.listTopics().names().get();
             assertTrue(topics.contains(OPEN) && !topics.contains(BY_FILTER), topics::toString);

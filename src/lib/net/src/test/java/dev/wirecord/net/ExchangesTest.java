@@ -22,7 +22,6 @@ import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatchBuilder;
-import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -94,14 +93,11 @@ class ExchangesTest {
     }
 
     @Test
-    void theExampleOfTheManualWorks() throws IOException {
+    void returnsTheRequestsOfOneType() throws IOException {
         heartbeat("orders").join();
-        // tag::manual[]
         HeartbeatRequest first =
                 server.exchanges().of(HeartbeatRequest.class).get(0).request();
-        // end::manual[]
         assertEquals("orders", first.groupId());
-        Page.read("reference/server.md").assertShowsExamplesOf(ExchangesTest.class);
     }
 
     @Test

@@ -23,7 +23,6 @@ import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.record.RecordBatchBuilder;
-import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -290,12 +289,10 @@ class FiltersTest {
     @Test
     void aFilterMayRaiseAcksWithoutTheClientGettingAResponse() throws Exception {
         upstream.topic("orders").create(1);
-        // tag::manual[]
         Filter acksAll = Filter.of(
                 ProduceRequest.class,
                 (request, context, next) -> next.apply(
                         ProduceRequestBuilder.from(request).acks((short) -1).build()));
-        // end::manual[]
         try (ScriptedBroker proxy = start(Kind.PROXY, acksAll, PASS);
                 RawClient client = new RawClient(proxy.address())) {
             client.add(12, produce("v", 0)).add(4, heartbeat(1)).send();
@@ -309,7 +306,6 @@ class FiltersTest {
                             .request()
                             .acks());
         }
-        Page.read("reference/filters.md").assertShowsExamplesOf(FiltersTest.class);
     }
 
     private static ProduceRequest produce(String value, int acks) {

@@ -208,11 +208,9 @@ class GatewaySaslTest {
         SaslUsers users = SaslUsers.fromPasswords(user -> Optional.of(vault.join()));
 
         Filter policy = Filter.authorize((type, name, context) -> KafkaError.NONE);
-        // tag::chain[]
         FilterChain chain = FilterChain.of(Filter.allowClientApis(), policy)
                 .withSasl(users, Duration.ofHours(1))
                 .withUpstreamSasl(client -> loginOf(client.principal().orElseThrow()));
-        // end::chain[]
         try (FilterConnection connection = chain.connect(InetSocketAddress.createUnresolved("client", 1))) {
             await(handle(connection, 3, new ApiVersionsRequestBuilder().build(), 0));
             await(handle(connection, 1, new SaslHandshakeRequest("PLAIN"), 0));

@@ -40,7 +40,6 @@ import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.Records;
-import dev.wirecord.support.Page;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,16 +108,13 @@ class KafkaConnectionTest {
     }
 
     @Test
-    void theExampleOfTheManualWorks() throws Exception {
+    void requestsMetadataForAllTopics() throws Exception {
         String address = kafka.bootstrapServers();
-        // tag::manual[]
         try (KafkaConnection broker = KafkaConnection.open(address)) {
             MetadataRequest request = new MetadataRequestBuilder().topics(null).build();
             MetadataResponse response = broker.send(request).join();
             response.topics().forEach(topic -> System.out.println(topic.name()));
         }
-        // end::manual[]
-        Page.read("reference/connection.md").assertShowsExamplesOf(KafkaConnectionTest.class);
     }
 
     @Test

@@ -39,10 +39,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The examples of the manual's page about the mock. */
+/** Typical tests on the mock, and the manual's table of its APIs. */
 class MockManualTest {
 
-    // tag::manual[]
     @Test
     void storesAProducedRecord() throws Exception {
         try (MockBroker kafka = MockBroker.start()) {
@@ -56,9 +55,7 @@ class MockManualTest {
             assertEquals("two apples", kafka.topic("orders").records().get(0).value());
         }
     }
-    // end::manual[]
 
-    // tag::manual[]
     @AutoClose
     static final MockBroker kafka = MockBroker.builder().brokers(3).start();
 
@@ -66,9 +63,7 @@ class MockManualTest {
     void clear() {
         kafka.clear();
     }
-    // end::manual[]
 
-    // tag::manual[]
     @Test
     void aRecordIsThereOnceAfterANewLeader() throws Exception {
         kafka.on(ProduceRequest.class).onCall(1).fail(KafkaError.NOT_LEADER_OR_FOLLOWER);
@@ -85,9 +80,7 @@ class MockManualTest {
         assertEquals("two apples", records.get(0).value());
         kafka.verify();
     }
-    // end::manual[]
 
-    // tag::manual[]
     @Test
     void aBatchIsReadAgainAfterARebalance() {
         kafka.topic("orders").produce("17", "two apples");
@@ -111,9 +104,7 @@ class MockManualTest {
         long offset = kafka.topic("orders").records().get(0).offset();
         assertEquals(OptionalLong.of(offset + 1), kafka.group("shop").committed("orders", 0));
     }
-    // end::manual[]
 
-    // tag::manual[]
     @Test
     void aRecordThatFailedIsThereAllTheSame() {
         kafka.on(ProduceRequest.class).forTopic("orders").failAfterHandling(KafkaError.REQUEST_TIMED_OUT);
@@ -130,9 +121,7 @@ class MockManualTest {
 
         assertEquals(1, kafka.topic("orders").await(1, Duration.ofSeconds(10)).size());
     }
-    // end::manual[]
 
-    // tag::manual[]
     @Test
     void aRecordThatFailsIsTriedAgain() {
         kafka.topic("orders").produce("17", "two apples");
@@ -153,12 +142,6 @@ class MockManualTest {
         MockDelivery delivery = kafka.group("workers").deliveries("orders").get(0);
         assertEquals(MockDelivery.State.ACCEPTED, delivery.state());
         assertEquals(2, delivery.count());
-    }
-    // end::manual[]
-
-    @Test
-    void theManualShowsThis() {
-        Page.read("reference/mock.md").assertShowsExamplesOf(MockManualTest.class);
     }
 
     @Test

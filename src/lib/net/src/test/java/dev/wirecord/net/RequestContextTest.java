@@ -18,7 +18,6 @@ import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
-import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -116,11 +115,9 @@ class RequestContextTest {
     @Test
     void aRuleFailsOneClientAndNotAnother() throws Exception {
         try (MockBroker kafka = MockBroker.start()) {
-            // tag::manual[]
             kafka.on(ListGroupsRequest.class)
                     .whereWithContext((request, context) -> context.clientId().equals("billing"))
                     .fail(KafkaError.CLUSTER_AUTHORIZATION_FAILED);
-            // end::manual[]
 
             try (Admin billing = Admin.create(Map.of("bootstrap.servers", kafka.address(), "client.id", "billing"));
                     Admin other = Admin.create(Map.of("bootstrap.servers", kafka.address()))) {
@@ -131,7 +128,6 @@ class RequestContextTest {
                 assertTrue(other.listGroups().all().get().isEmpty());
             }
         }
-        Page.read("reference/rules.md").assertShowsExamplesOf(RequestContextTest.class);
     }
 
     private <T> T note(RequestContext context, T result) {

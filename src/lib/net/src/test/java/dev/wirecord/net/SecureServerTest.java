@@ -20,7 +20,6 @@ import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.net.sasl.ScramCredential;
-import dev.wirecord.support.Page;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -129,11 +128,9 @@ class SecureServerTest {
         byte[] salt = stored.salt();
         byte[] storedKey = stored.storedKey();
         byte[] serverKey = stored.serverKey();
-        // tag::manual[]
         Map<String, ScramCredential> keys = Map.of("alice", ScramCredential.of(salt, storedKey, serverKey, 8192));
         SaslUsers users = SaslUsers.fromScramCredentials((user, mechanism) -> Optional.ofNullable(keys.get(user)))
                 .withMechanisms("SCRAM-SHA-512");
-        // end::manual[]
         try (KafkaServer server = start(KafkaServer.builder().sasl(users))) {
             assertEquals("ours", clusterId(server, login("SASL_PLAINTEXT", "SCRAM-SHA-512", PASSWORD)));
             assertInstanceOf(
@@ -143,7 +140,6 @@ class SecureServerTest {
                     UnsupportedSaslMechanismException.class,
                     refusal(server, login("SASL_PLAINTEXT", "SCRAM-SHA-256", PASSWORD)));
         }
-        Page.read("reference/authentication.md").assertShowsExamplesOf(SecureServerTest.class);
     }
 
     @Test

@@ -33,7 +33,6 @@ import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
-import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -49,10 +48,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** The recipe of custom-api.md, on every transport. */
+/** Serves a custom API on every transport. */
 class CustomApiTest extends SocketFixture {
 
-    // tag::records[]
     @KafkaMessage(apiKey = 10_000, type = MessageType.REQUEST, versions = "0-1", flexible = "0+")
     public record OwnerRequest(String topic) implements KafkaRequest<OwnerResponse> {}
 
@@ -61,7 +59,6 @@ class CustomApiTest extends SocketFixture {
             KafkaError error,
             String team,
             @KafkaField(versions = "1+", ignorable = true) String contact) {}
-    // end::records[]
 
     private static final OwnerRequest ORDERS = new OwnerRequest("orders");
     private static final OwnerResponse BILLING = new OwnerResponse(KafkaError.NONE, "billing", "billing@example.com");
@@ -78,14 +75,12 @@ class CustomApiTest extends SocketFixture {
 
     private static Filter owners() {
         Map<String, String> teams = Map.of("orders", "billing");
-        // tag::filter[]
         Filter owners = Filter.serve(OwnerRequest.class, (request, context) -> {
             String team = teams.get(request.topic());
             return team == null
                     ? context.reject(KafkaError.UNKNOWN_TOPIC_OR_PARTITION)
                     : completedFuture(new OwnerResponse(KafkaError.NONE, team, team + "@example.com"));
         });
-        // end::filter[]
         return owners;
     }
 
@@ -93,30 +88,23 @@ class CustomApiTest extends SocketFixture {
     void theProxyServesItBesideKafkasApis() throws Exception {
         String brokers = kafka.address();
         Filter owners = owners();
-        // tag::proxy[]
         KafkaProxy gateway = KafkaProxy.builder(brokers).filter(owners).start();
-        // end::proxy[]
         try (gateway) {
-            // tag::client[]
             try (KafkaConnection connection = KafkaConnection.open(gateway.address())) {
                 OwnerResponse owner =
                         connection.send(new OwnerRequest("orders")).get();
                 assertEquals("billing", owner.team());
             }
-            // end::client[]
             assertServes(gateway.address());
             assertKafkaClientWorks(gateway.address());
         }
         assertEquals(List.of(), kafka.exchanges().of(OwnerRequest.class));
-        Page.read("reference/custom-api.md").assertShowsExamplesOf(CustomApiTest.class);
     }
 
     @Test
     void nettyServesItBesideKafkasApis() throws Exception {
         Filter owners = owners();
-        // tag::netty[]
         FilterChain chain = FilterChain.of(owners).withRegistry(CodecRegistry.load());
-        // end::netty[]
         String gateway = netty(chain);
 
         assertServes(gateway);

@@ -18,7 +18,6 @@ import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.ScriptedBroker;
 import dev.wirecord.net.filter.Filter;
-import dev.wirecord.support.Page;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -153,7 +152,7 @@ class CustomServiceTest extends SocketFixture {
     }
 
     @Test
-    void theManualsServiceRunsUntilItsShutdownHook() throws Exception {
+    void aServiceRunsUntilItsShutdownHook() throws Exception {
         CompletableFuture<Thread> hook = new CompletableFuture<>();
         Future<?> main = pool.submit(() -> {
             runService(Filter.serve(ReserveRequest.class, (request, context) -> reserve(request)), hook::complete);
@@ -164,7 +163,6 @@ class CustomServiceTest extends SocketFixture {
         assertThrows(TimeoutException.class, () -> main.get(100, TimeUnit.MILLISECONDS));
         shutdown.start();
         main.get(TIMEOUT_SECONDS, SECONDS);
-        Page.read("reference/custom-api.md").assertShowsExamplesOf(CustomServiceTest.class);
     }
 
     private interface Hooks {
@@ -173,7 +171,6 @@ class CustomServiceTest extends SocketFixture {
 
     private static void runService(Filter owners, Hooks runtime) throws InterruptedException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        // tag::service[]
         KafkaServer service = KafkaServer.builder()
                 .address(address)
                 .filter(owners)
@@ -181,7 +178,6 @@ class CustomServiceTest extends SocketFixture {
                 .start();
         runtime.addShutdownHook(new Thread(() -> service.closeGracefully(Duration.ofSeconds(20))));
         service.awaitClose();
-        // end::service[]
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The examples of record-filter.md, on Netty's pooled buffers. */
+/** Validates and encrypts records on Netty's pooled buffers. */
 class RecordFilterRecipeTest extends SocketFixture {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
@@ -64,7 +64,6 @@ class RecordFilterRecipeTest extends SocketFixture {
     @Test
     void validatesValuesWithACodec() throws Exception {
         MessageCodec<Order> orderCodec = RecordFilterRecipeTest_OrderCodec.INSTANCE;
-        // tag::validate[]
         RecordMapper requireOrder = (topic, record, context) -> {
             try {
                 if (record.value() != null) {
@@ -76,11 +75,10 @@ class RecordFilterRecipeTest extends SocketFixture {
             }
         };
         Filter validation = Filter.records("orders"::equals, requireOrder, RecordMapper.unchanged());
-        // end::validate[]
         kafka.topic("orders").create(1);
 
         try (KafkaProducer<byte[], byte[]> producer = producer(relay(FilterChain.of(validation), kafka.address()))) {
-            // The stored format of serde.md: version 0, "ann", 3, no tagged fields.
+            // The stored format: version 0, "ann", 3, no tagged fields.
             send(producer, "orders", HexFormat.of().parseHex("000004616e6e0000000300"));
             producer.send(new ProducerRecord<>("orders", new byte[1], null)).get(TIMEOUT_SECONDS, SECONDS);
             for (String invalid : List.of("000004616e6e00", "000704616e6e0000000300", "")) {
