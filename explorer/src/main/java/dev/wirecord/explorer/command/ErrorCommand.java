@@ -51,7 +51,8 @@ public final class ErrorCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "CODE|NAME",
             completionCandidates = Candidates.Errors.class,
-            description = "Error codes, error names, or exceptions of Kafka's Java clients.")
+            description = "Error codes, error names, exceptions of Kafka's Java clients, librdkafka's messages,"
+                    + " or a log line that contains one of them.")
     private List<String> errors = List.of();
 
     @Override

@@ -73,7 +73,8 @@ public final class MockCommand implements Callable<Integer> {
     @Option(
             names = "--load",
             paramLabel = "FILE",
-            description = "Load the records of a capture, or of a recording by \"wirecord proxy\", into topics.")
+            description = "Load the records of a capture, or of a recording by \"wirecord proxy\", into topics,"
+                    + " with new offsets. A truncated file gets a warning, and a corrupt one is an error.")
     private @Nullable Path recording;
 
     @Option(names = "--log-requests", description = "Print a line for each request, as \"wirecord proxy\" does.")

@@ -32,7 +32,8 @@ final class MockOptions {
     @Option(
             names = "--advertised-host",
             paramLabel = "HOST",
-            description = "The advertised host. Default: the bind address, or the loopback address for 0.0.0.0.")
+            description = "The advertised host. Default: the bind address, or the loopback address for 0.0.0.0."
+                    + " In a container, publish the ports under the same numbers.")
     @Nullable String advertisedHost;
 
     @Option(
@@ -115,7 +116,8 @@ final class MockOptions {
     @Option(
             names = "--sasl-users",
             paramLabel = "FILE",
-            description = "Require SASL authentication, for the users in a file with one USER=PASSWORD per line.")
+            description = "Require SASL authentication, for the users in a file with one USER=PASSWORD per line."
+                    + " Surrounding spaces and lines that start with # are ignored.")
     @Nullable Path users;
 
     @Option(

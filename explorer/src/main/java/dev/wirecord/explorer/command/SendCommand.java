@@ -48,8 +48,16 @@ import picocli.CommandLine.Spec;
         header = "Sends a request to a broker and shows the response.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "Fields that the JSON omits have their defaults. The name of the response and the"
-                + " descriptions of its error codes go to standard error.",
+        description = {
+            "Fields that the JSON omits have their defaults. The name of the response and the"
+                    + " descriptions of its error codes go to standard error.",
+            "",
+            "The request is sent once, to the first server that completes the handshake and authentication."
+                    + " Produce with acks 0, the default, has no response. ApiVersions reports wirecord as the client"
+                    + " software, because brokers reject an empty name.",
+            "",
+            "Secrets come from files or environment variables, because other users can read arguments."
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord send localhost:9092 Metadata",

@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Test;
 /** The examples of the manual do what the manual says. */
 class ManualTest {
 
-    private static final List<Page> MANUAL = Stream.of(
-                    "command", "lookup", "bytes", "send", "command-proxy", "command-mock", "command-custom")
-            .map(page -> Page.read("reference/" + page + ".md"))
+    private static final List<Page> MANUAL = Stream.concat(
+                    Stream.of("command", "bytes", "send", "command-custom")
+                            .map(page -> Page.read("reference/" + page + ".md")),
+                    Stream.of(CommandExamples.read("examples.txt")))
             .toList();
     private static final String COMMAND = "wirecord ";
     private static final Pattern ENDLESS = Pattern.compile("wirecord (proxy|mock)\\b");
@@ -100,7 +101,8 @@ class ManualTest {
 
     @Test
     void pipesFromKcatHaveOptionsThatExist() {
-        List<String> examples = Page.read("reference/command-custom.md").commands().stream()
+        List<String> examples = MANUAL.stream()
+                .flatMap(page -> page.commands().stream())
                 .map(Page.Command::line)
                 .filter(line -> line.startsWith("kcat -C "))
                 .map(line -> line.substring(line.indexOf(COMMAND)))

@@ -71,7 +71,7 @@ class ProxyCommandTest {
 
     @Test
     void itPrintsWhatTheManualShows() {
-        List<String> shown = Page.read("reference/command-proxy.md").commands().stream()
+        List<String> shown = Page.read("reference/command.md").commands().stream()
                 .filter(command -> command.line().startsWith("wirecord proxy"))
                 .findFirst()
                 .orElseThrow()

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
@@ -250,7 +251,10 @@ class StoredFilesTest {
         change(damaged, position(1) - 3, '9');
         change(damaged, position(1) + 8, 1);
         int examples = 0;
-        for (Page.Command command : Page.read("reference/storage.md").commands()) {
+        List<Page.Command> commands =
+                new ArrayList<>(Page.read("reference/storage.md").commands());
+        commands.addAll(CommandExamples.read("storage-examples.txt").commands());
+        for (Page.Command command : commands) {
             if (command.line().startsWith(COMMAND) && !command.line().contains(" | ")) {
                 String[] arguments = command.line().substring(COMMAND.length()).split(" ", -1);
                 arguments[arguments.length - 1] =
@@ -259,7 +263,7 @@ class StoredFilesTest {
                 examples++;
             }
         }
-        assertTrue(examples >= 4, "few examples in storage.md");
+        assertTrue(examples >= 4, "few examples");
     }
 
     @Test

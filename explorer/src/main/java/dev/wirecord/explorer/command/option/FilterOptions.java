@@ -41,7 +41,8 @@ public final class FilterOptions {
             names = "--min-latency",
             paramLabel = "MS",
             converter = Millis.class,
-            description = "Show only requests that waited at least MS milliseconds, with or without a response.")
+            description = "Show only requests that waited at least MS milliseconds, with or without a response."
+                    + " Only captures have the wait of a request without one.")
     private Duration minLatency = Duration.ZERO;
 
     static final class Millis implements ITypeConverter<Duration> {

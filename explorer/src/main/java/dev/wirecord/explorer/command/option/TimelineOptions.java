@@ -29,7 +29,8 @@ public final class TimelineOptions {
 
     @Option(
             names = "--without-values",
-            description = "With --site: replace record values and headers with asterisks. Keys stay.")
+            description = "With --site: replace record values and headers with asterisks. Keys stay."
+                    + " Cannot be combined with --value.")
     private boolean withoutValues;
 
     /** Validates the options, and returns whether a page was requested. */
