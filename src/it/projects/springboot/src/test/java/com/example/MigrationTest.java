@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes two instances through the steps of migration.md and back, one instance at a time. */
+/** Takes two instances through the steps of the guide's migration and back, one instance at a time. */
 class MigrationTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
 
-/** Checks what migration.md says outside Spring Boot; the project src/it/projects/springboot follows its steps. */
+/** Checks what the guide's migration states outside Spring Boot; the project src/it/projects/springboot follows its steps. */
 class MigrationPageTest {
 
     @KafkaEvent
