@@ -18,16 +18,37 @@ public record MockRecord(int partition, Record record) {
         return record.offset();
     }
 
-    /** Returns the key decoded as UTF-8, or null if there is none. */
+    /** Returns the key decoded as UTF-8, or null if there is none. For a binary key, use {@link #keyBytes}. */
     @SuppressWarnings("NullAway") // with an annotation here, programs on the module path would need JSpecify
     public String key() {
         return text(record.key());
     }
 
-    /** Returns the value decoded as UTF-8, or null for a tombstone. */
+    /** Returns the value decoded as UTF-8, or null for a tombstone. For a binary value, use {@link #valueBytes}. */
     @SuppressWarnings("NullAway") // as above
     public String value() {
         return text(record.value());
+    }
+
+    /** Returns a copy of the key's bytes, as a deserializer takes them, or null if there is no key. */
+    @SuppressWarnings("NullAway") // as above
+    public byte[] keyBytes() {
+        return copy(record.key());
+    }
+
+    /** Returns a copy of the value's bytes, as a deserializer takes them, or null for a tombstone. */
+    @SuppressWarnings("NullAway") // as above
+    public byte[] valueBytes() {
+        return copy(record.value());
+    }
+
+    private static byte @Nullable [] copy(@Nullable ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
     }
 
     private static @Nullable String text(@Nullable ByteBuffer bytes) {
