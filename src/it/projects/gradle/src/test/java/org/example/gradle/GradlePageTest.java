@@ -79,7 +79,8 @@ class GradlePageTest {
     @Test
     void catalog() throws IOException {
         copy(PROJECTS.resolve("catalog/src"), folder.resolve("src"));
-        String dependency = Page.matches("`(implementation\\(.*?)`", PAGE.text()).get(0);
+        String dependency =
+                Page.matches("`(implementation\\(.*?)`", PAGE.text()).get(0);
         GradleProject project = project(buildFiles().get(0) + "\ndependencies { " + dependency + " }");
 
         project.compile("compileJava");
