@@ -64,8 +64,22 @@ final class FetchPositions {
 
         @Nullable Stall stall;
 
+        /** The stall that the last advance ended. That advance may be a prefetch, after which the consumer seeks back. */
+        @Nullable Stall beforePrefetch;
+
         Position(Key key) {
             this.key = key;
+        }
+
+        /** Ends the stall at another offset, or resumes the one to which the consumer has returned. */
+        void moveStall() {
+            if (beforePrefetch != null && beforePrefetch.offset == offset) {
+                stall = beforePrefetch;
+                beforePrefetch = null;
+            } else if (stall != null && stall.offset != offset) {
+                beforePrefetch = stall.cause == Stall.Cause.SAME_RECORDS && stall.offset < offset ? stall : null;
+                stall = null;
+            }
         }
 
         ClientPartition withoutConnection() {
@@ -127,9 +141,7 @@ final class FetchPositions {
                 position.offset = Fields.number(partition, "FetchOffset", UNKNOWN);
                 position.session = fetcher.session;
                 fetcher.blocked.remove(position);
-                if (position.stall != null && position.stall.offset != position.offset) {
-                    position.stall = null;
-                }
+                position.moveStall();
             }
         }
         for (FieldValues topic : Fields.structs(request, "ForgottenTopicsData")) {

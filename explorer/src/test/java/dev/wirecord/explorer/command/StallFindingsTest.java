@@ -134,6 +134,12 @@ class StallFindingsTest {
         capture.findings().assertFirst("CONSUMER_STALLED", "the same records", "41 times");
     }
 
+    @Test
+    void aPrefetchBetweenTheRetriesDoesNotEndAStall() {
+        everySecond(SECONDS, i -> from(i % 2 == 0 ? 5 : 6, -1), i -> i % 2 == 0 ? fetched(5, 6) : empty(6, 6));
+        capture.findings().assertFirst("CONSUMER_STALLED", "the same records", "offset 5");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aReconnectDoesNotEndAStallButProgressDoes(boolean advances) {
