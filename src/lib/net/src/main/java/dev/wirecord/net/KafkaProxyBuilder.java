@@ -190,7 +190,8 @@ public final class KafkaProxyBuilder {
 
     /**
      * Adds a filter after those added so far. Filters come before the rules. With any filter, responses are not streamed, and
-     * a connection has at most 16 requests in flight.
+     * a connection has at most 16 requests in flight, not counting those of
+     * {@link #concurrentHandlers}.
      */
     public KafkaProxyBuilder filter(Filter filter) {
         pipeline = pipeline.withFilter(filter);
@@ -213,6 +214,15 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxyBuilder customApiLimits(boolean enabled) {
         pipeline = pipeline.withCustomApiLimits(enabled);
+        return this;
+    }
+
+    /**
+     * Sets whether the {@link Filter#serve} handlers of a connection run concurrently, up to {@link #maxInFlightRequests}; false
+     * by default. See {@link FilterChain#withConcurrentHandlers}.
+     */
+    public KafkaProxyBuilder concurrentHandlers(boolean enabled) {
+        pipeline = pipeline.withConcurrentHandlers(enabled);
         return this;
     }
 

@@ -198,7 +198,8 @@ public final class KafkaServerBuilder {
 
     /**
      * Adds a filter after those added so far. Filters come after authentication and before the rules, so they see only the APIs
-     * that have a rule or are built in. With any filter, a connection has at most 16 requests in flight.
+     * that have a rule or are built in. With any filter, a connection has at most 16 requests in flight, not counting those of
+     * {@link #concurrentHandlers}.
      */
     public KafkaServerBuilder filter(Filter filter) {
         pipeline = pipeline.withFilter(filter);
@@ -221,6 +222,15 @@ public final class KafkaServerBuilder {
      */
     public KafkaServerBuilder customApiLimits(boolean enabled) {
         pipeline = pipeline.withCustomApiLimits(enabled);
+        return this;
+    }
+
+    /**
+     * Sets whether the {@link Filter#serve} handlers of a connection run concurrently, up to {@link #maxInFlightRequests}; false
+     * by default. See {@link dev.wirecord.net.filter.FilterChain#withConcurrentHandlers}.
+     */
+    public KafkaServerBuilder concurrentHandlers(boolean enabled) {
+        pipeline = pipeline.withConcurrentHandlers(enabled);
         return this;
     }
 

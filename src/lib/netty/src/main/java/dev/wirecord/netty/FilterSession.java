@@ -222,11 +222,18 @@ final class FilterSession {
         FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
         call.retain();
         var unused = filtered.response().thenAccept(response -> tasks.submit(() -> complete(call, filtered, response)));
-        unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> previousForwarded = true));
+        unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> forwarded(call, filtered)));
         unused = filtered.released().thenRun(() -> {
             call.release();
             dropHold(() -> limits.dropFilters(call.usage()));
         });
+    }
+
+    private void forwarded(ClientCall call, FilterCall filtered) {
+        previousForwarded = true;
+        if (filtered.isServedConcurrently()) {
+            limits.endReservation(call.usage());
+        }
     }
 
     /** Ends one hold on a call. It takes a task only if something may be waiting for that, as it is on the hot path. */

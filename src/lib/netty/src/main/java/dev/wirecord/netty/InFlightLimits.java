@@ -23,6 +23,7 @@ final class InFlightLimits {
     static final class Usage {
         private final int apiKey;
         private boolean isHeldByFilters;
+        private boolean hasReservation;
         private int holds;
         private long bytes;
         private long requestBytes;
@@ -80,7 +81,14 @@ final class InFlightLimits {
             call.isHeldByFilters = true;
             hold(call);
         }
-        reservedBytes += reserves(call) ? DEFAULT_BYTES : 0;
+        call.hasReservation = reserves(call);
+        reservedBytes += call.hasReservation ? DEFAULT_BYTES : 0;
+    }
+
+    /** Ends a call's reservation for a large response, if it still has one. */
+    void endReservation(Usage call) {
+        reservedBytes -= call.hasReservation ? DEFAULT_BYTES : 0;
+        call.hasReservation = false;
     }
 
     /** Counts a request that leaves the filters, as far as they have enlarged it. Encrypted records no longer compress. */
@@ -118,7 +126,7 @@ final class InFlightLimits {
         if (!isLimited.test(call.apiKey)) {
             return;
         }
-        reservedBytes -= reserves(call) ? DEFAULT_BYTES : 0;
+        endReservation(call);
         call.addedBytes = Math.max(0, size - call.receivedBytes);
         addedBytes += call.addedBytes;
         add(call, call.addedBytes);

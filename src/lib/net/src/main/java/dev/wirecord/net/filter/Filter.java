@@ -64,7 +64,8 @@ public interface Filter {
      * throws {@code UnknownApiException}. Without either, or inside {@link #perConnection}, that error comes with the
      * first client.
      *
-     * @param handler must be thread-safe and must not block. The connection's next request waits for its stage
+     * @param handler must be thread-safe and must not block. The connection's next request waits for its stage, unless handlers
+     *     are {@linkplain FilterChain#withConcurrentHandlers concurrent}
      * @throws IllegalArgumentException if the request is a record of Kafka's catalog
      */
     static <Q extends KafkaRequest<R>, R> Filter serve(

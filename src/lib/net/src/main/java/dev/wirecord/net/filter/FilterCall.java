@@ -42,6 +42,7 @@ public final class FilterCall {
     private volatile boolean isUpstreamClosed;
     private volatile boolean isLast;
     private volatile boolean isForwarded;
+    private volatile boolean isServedConcurrently;
     private volatile boolean hasValidSession;
     private volatile int backoffMs;
 
@@ -64,9 +65,20 @@ public final class FilterCall {
         this.upstream = upstream;
     }
 
-    /** Completes when the request has been passed upstream or has its response. Only then may the next one be handled. */
+    /**
+     * Completes when the request has been passed upstream or to a {@linkplain #isServedConcurrently concurrent handler}, or has
+     * its response. Only then may the next one be handled.
+     */
     public CompletionStage<Void> forwarded() {
         return forwarded;
+    }
+
+    /**
+     * Returns whether the request went to a {@linkplain FilterChain#withConcurrentHandlers concurrent handler} instead of
+     * upstream, so that a transport's limits on forwarded requests need not count it. Call it once {@link #forwarded} has completed.
+     */
+    public boolean isServedConcurrently() {
+        return isServedConcurrently;
     }
 
     /** Completes with what the client gets. A later call can complete first; the transport writes them in request order. */
@@ -266,6 +278,14 @@ public final class FilterCall {
             forwarded.complete(null);
         }
         return Fetches.isFetch(outgoing) ? result.thenApply(received -> screen(outgoing, received)) : result;
+    }
+
+    /** Lets the client's next request start while a handler works on this one, if the chain allows that. */
+    void handlerStarted() {
+        if (connection.hasConcurrentHandlers() && !forwarded.isDone() && splits.get() == 0) {
+            isServedConcurrently = true;
+            forwarded.complete(null);
+        }
     }
 
     /** Keeps the client's next request from overtaking the later pieces of this one, until {@link #endSplit}. */

@@ -74,16 +74,23 @@ public final class FilterChain {
     private final Duration timeout;
     private final Sasl sasl;
     private final boolean limitsCustomApis;
+    private final boolean hasConcurrentHandlers;
 
     /** Loaded late, because loading fails if the class path has two records for an API, which a registry can resolve. */
     private volatile @Nullable Codecs codecs;
 
     private FilterChain(
-            List<Filter> filters, Duration timeout, Sasl sasl, boolean limitsCustomApis, @Nullable Codecs codecs) {
+            List<Filter> filters,
+            Duration timeout,
+            Sasl sasl,
+            boolean limitsCustomApis,
+            boolean hasConcurrentHandlers,
+            @Nullable Codecs codecs) {
         this.filters = filters;
         this.timeout = timeout;
         this.sasl = sasl;
         this.limitsCustomApis = limitsCustomApis;
+        this.hasConcurrentHandlers = hasConcurrentHandlers;
         this.codecs = codecs;
     }
 
@@ -94,7 +101,7 @@ public final class FilterChain {
 
     /** Creates a chain as {@link #of(Filter...)} does. */
     public static FilterChain of(List<? extends Filter> filters) {
-        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, false, null);
+        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, false, false, null);
     }
 
     /**
@@ -108,6 +115,7 @@ public final class FilterChain {
                 timeout,
                 sasl,
                 limitsCustomApis,
+                hasConcurrentHandlers,
                 check(Catalog.complete(Objects.requireNonNull(registry, "registry"))));
     }
 
@@ -121,7 +129,7 @@ public final class FilterChain {
         if (newTimeout.isZero() || newTimeout.isNegative()) {
             throw new IllegalArgumentException("timeout must be positive, but was " + newTimeout);
         }
-        return new FilterChain(filters, newTimeout, sasl, limitsCustomApis, codecs);
+        return new FilterChain(filters, newTimeout, sasl, limitsCustomApis, hasConcurrentHandlers, codecs);
     }
 
     /**
@@ -139,7 +147,26 @@ public final class FilterChain {
     public FilterChain withCustomApiLimits(boolean enabled) {
         Codecs known = codecs;
         return new FilterChain(
-                filters, timeout, sasl, enabled, known == null ? null : Codecs.of(known.registry(), enabled));
+                filters,
+                timeout,
+                sasl,
+                enabled,
+                hasConcurrentHandlers,
+                known == null ? null : Codecs.of(known.registry(), enabled));
+    }
+
+    /**
+     * Returns this chain with the {@link Filter#serve} handlers of a connection running concurrently, or not; false by default.
+     * The next request then enters the chain as soon as a handler has returned its stage, up to the transport's limit on
+     * in-flight requests. Handlers are still called in request order, and responses are still sent in that order, so a slow call
+     * delays the responses behind it.
+     *
+     * <p>A client that needs one call to take effect before the next must wait for its response. Served requests are not
+     * handled one at a time even {@linkplain #withCustomApiLimits with limits}, so a connection can hold a response for each
+     * in-flight request.
+     */
+    public FilterChain withConcurrentHandlers(boolean enabled) {
+        return new FilterChain(filters, timeout, sasl, limitsCustomApis, enabled, codecs);
     }
 
     /**
@@ -206,7 +233,7 @@ public final class FilterChain {
     }
 
     private FilterChain with(Sasl newSasl) {
-        return new FilterChain(filters, timeout, newSasl, limitsCustomApis, codecs);
+        return new FilterChain(filters, timeout, newSasl, limitsCustomApis, hasConcurrentHandlers, codecs);
     }
 
     /**
@@ -219,6 +246,7 @@ public final class FilterChain {
                 sasl.around(filters),
                 codecs(),
                 new Watchdog(TimeUnit.NANOSECONDS.convert(timeout)),
+                hasConcurrentHandlers,
                 Objects.requireNonNull(remoteAddress, "remoteAddress"));
     }
 

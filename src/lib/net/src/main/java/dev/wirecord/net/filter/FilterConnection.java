@@ -29,6 +29,7 @@ public final class FilterConnection implements AutoCloseable {
     private final @Nullable SaslTermination sasl;
     private final Codecs codecs;
     private final Watchdog watchdog;
+    private final boolean hasConcurrentHandlers;
     private final InetSocketAddress remoteAddress;
 
     /** Created on demand, because a gateway has thousands of connections and most filters need none. */
@@ -49,11 +50,17 @@ public final class FilterConnection implements AutoCloseable {
 
     private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
 
-    FilterConnection(List<Filter> filters, Codecs codecs, Watchdog watchdog, InetSocketAddress remoteAddress) {
+    FilterConnection(
+            List<Filter> filters,
+            Codecs codecs,
+            Watchdog watchdog,
+            boolean hasConcurrentHandlers,
+            InetSocketAddress remoteAddress) {
         this.filters = filters;
         this.sasl = !filters.isEmpty() && filters.get(0) instanceof SaslTermination first ? first : null;
         this.codecs = codecs;
         this.watchdog = watchdog;
+        this.hasConcurrentHandlers = hasConcurrentHandlers;
         this.remoteAddress = remoteAddress;
         this.states = new AtomicReferenceArray<>(filters.size());
     }
@@ -207,6 +214,10 @@ public final class FilterConnection implements AutoCloseable {
 
     Watchdog watchdog() {
         return watchdog;
+    }
+
+    boolean hasConcurrentHandlers() {
+        return hasConcurrentHandlers;
     }
 
     FilterState state(int filter) {

@@ -47,12 +47,21 @@ final class ServedApi<Q, R> implements Filter {
             boolean isServed = request.apiKey()
                     == request.codecs().registry().codec(requestType).apiKey();
             return isServed
-                    ? admit(request, context).thenCompose(admitted -> handler.filter(request, context, next))
+                    ? admit(request, context).thenCompose(admitted -> serve(request, context, next))
                     : next.send(request);
         }
         // A filter that another one creates is not checked at start.
         check(request.codecs().registry());
         return next.send(request).thenApply(response -> response.hasBody() ? advertise(request, response) : response);
+    }
+
+    private CompletionStage<Response> serve(Request request, FilterContext context, Next next) {
+        CompletionStage<Response> response = handler.filter(request, context, next);
+        // Only now, so that handlers are called in request order.
+        if (context instanceof StepContext own) {
+            own.handlerStarted();
+        }
+        return response;
     }
 
     /** Verifies the session before the handler runs, and not only before its response is sent. */

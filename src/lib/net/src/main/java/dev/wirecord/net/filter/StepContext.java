@@ -66,6 +66,13 @@ final class StepContext implements FilterContext {
         }
     }
 
+    /** Reports that a handler has got the request. A filter's own request does not let the client's next one start. */
+    void handlerStarted() {
+        if (!step.isOwn()) {
+            step.call().handlerStarted();
+        }
+    }
+
     FilterCall call() {
         return step.call();
     }

@@ -18,6 +18,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
@@ -69,9 +70,8 @@ public final class ClientSocket {
                 transport.remoteAddress(), brokerId, transport.handshake(), transport.activity()::setBusy);
         this.conversation = new Conversation(transport.peer().toString(), broker, InstantSource.system());
         this.queue = new ResponseQueue(
-                dispatcher.filters().isPresent()
-                        ? Math.min(limits.maxInFlightRequests(), FilterStage.MAX_IN_FLIGHT_REQUESTS)
-                        : limits.maxInFlightRequests());
+                limits.maxInFlightRequests(),
+                dispatcher.filters().isPresent() ? FilterStage.MAX_FORWARDED_REQUESTS : Integer.MAX_VALUE);
         this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
         responder.adoptCurrentThread();
         transport.onClose(this::stop);
@@ -156,7 +156,11 @@ public final class ClientSocket {
         session.setBusy(true);
         try {
             dispatcher.log().add(request.exchange());
-            responder.respond(request, pipeline.handle(request));
+            CompletionStage<PipelineResponse> response = pipeline.handle(request);
+            if (request.isServedConcurrently()) {
+                queue.countAsServed();
+            }
+            responder.respond(request, response);
         } catch (IOException | RuntimeException | Error e) {
             if (!(e instanceof IOException) || e instanceof ProtocolException) {
                 request.markFailed(Outcome.FAILED);
@@ -291,6 +295,7 @@ public final class ClientSocket {
     private boolean isSerialized(PipelineRequest request) {
         int apiKey = request.id().apiKey();
         return ResponseSizes.canBeLarge(apiKey)
+                && !request.isServedConcurrently()
                 && dispatcher.filters().filter(chain -> chain.isLimited(apiKey)).isPresent();
     }
 

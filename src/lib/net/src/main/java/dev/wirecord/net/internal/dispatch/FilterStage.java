@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FilterStage implements Handler {
 
     /** Limits the responses that wait behind the one that a filter needs. Java clients have 5 requests in flight. */
-    static final int MAX_IN_FLIGHT_REQUESTS = 16;
+    static final int MAX_FORWARDED_REQUESTS = 16;
 
     private final Dispatcher dispatcher;
     private final ClientSession session;
@@ -54,6 +54,9 @@ public final class FilterStage implements Handler {
             throw new IOException("closed while a request was waiting");
         }
         rethrow(closeReason);
+        if (call.isServedConcurrently()) {
+            request.markServedConcurrently();
+        }
         return call.response().thenApply(response -> {
             if (response.hasBody() && response.closesConnection()) {
                 request.markLast();

@@ -25,9 +25,11 @@ public record PipelineConfig(
         List<Consumer<? super RequestMetrics>> metrics,
         boolean keepsHistory,
         boolean limitsCustomApis,
+        boolean hasConcurrentHandlers,
         @Nullable UnaryOperator<FilterChain> sasl) {
 
-    public static final PipelineConfig DEFAULT = new PipelineConfig(List.of(), null, List.of(), true, false, null);
+    public static final PipelineConfig DEFAULT =
+            new PipelineConfig(List.of(), null, List.of(), true, false, false, null);
 
     public PipelineConfig withFilter(Filter filter) {
         return new PipelineConfig(
@@ -36,6 +38,7 @@ public record PipelineConfig(
                 metrics,
                 keepsHistory,
                 limitsCustomApis,
+                hasConcurrentHandlers,
                 sasl);
     }
 
@@ -43,7 +46,8 @@ public record PipelineConfig(
         if (timeout.isZero() || timeout.isNegative()) {
             throw new IllegalArgumentException("filterTimeout must be positive, but was " + timeout);
         }
-        return new PipelineConfig(filters, timeout, metrics, keepsHistory, limitsCustomApis, sasl);
+        return new PipelineConfig(
+                filters, timeout, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withMetrics(Consumer<? super RequestMetrics> listener) {
@@ -53,19 +57,26 @@ public record PipelineConfig(
                 append(metrics, Objects.requireNonNull(listener, "listener")),
                 keepsHistory,
                 limitsCustomApis,
+                hasConcurrentHandlers,
                 sasl);
     }
 
     public PipelineConfig withHistory(boolean keeps) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keeps, limitsCustomApis, sasl);
+        return new PipelineConfig(
+                filters, filterTimeout, metrics, keeps, limitsCustomApis, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withCustomApiLimits(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, enabled, sasl);
+        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, enabled, hasConcurrentHandlers, sasl);
+    }
+
+    public PipelineConfig withConcurrentHandlers(boolean enabled) {
+        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, enabled, sasl);
     }
 
     public PipelineConfig withSasl(UnaryOperator<FilterChain> authentication) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, authentication);
+        return new PipelineConfig(
+                filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, authentication);
     }
 
     /** Creates the filter chain, or returns empty if requests need none. */
@@ -73,8 +84,10 @@ public record PipelineConfig(
         if (filters.isEmpty() && sasl == null) {
             return Optional.empty();
         }
-        FilterChain chain =
-                FilterChain.of(filters).withCustomApiLimits(limitsCustomApis).withRegistry(registry);
+        FilterChain chain = FilterChain.of(filters)
+                .withCustomApiLimits(limitsCustomApis)
+                .withConcurrentHandlers(hasConcurrentHandlers)
+                .withRegistry(registry);
         chain = filterTimeout == null ? chain : chain.withTimeout(filterTimeout);
         return Optional.of(sasl == null ? chain : sasl.apply(chain));
     }

@@ -27,6 +27,7 @@ public final class PipelineRequest {
     private volatile @Nullable RequestFrame<?> decoded;
     private volatile @Nullable Outcome failure;
     private volatile boolean isLast;
+    private volatile boolean isServedConcurrently;
     private volatile boolean needsWholeResponse;
     private final AtomicBoolean isUndecodable = new AtomicBoolean();
     private final AtomicBoolean isReported = new AtomicBoolean();
@@ -110,6 +111,15 @@ public final class PipelineRequest {
 
     boolean isLast() {
         return isLast;
+    }
+
+    /** Notes that a concurrent handler has the request, which therefore went no further than the filters. */
+    void markServedConcurrently() {
+        isServedConcurrently = true;
+    }
+
+    boolean isServedConcurrently() {
+        return isServedConcurrently;
     }
 
     /** Prevents a {@link PipelineResponse.Streamed}, for a stage that will read or drop the response. */

@@ -22,11 +22,13 @@ final class ResponseQueue {
     record Ready(PipelineRequest request, PipelineResponse response) {}
 
     private final int maxInFlight;
+    private final int maxForwarded;
 
     /** Requests with acks=0 are not in here, because no later response waits for them. */
     private final Map<PipelineRequest, Optional<PipelineResponse>> due = new LinkedHashMap<>();
 
     private int inFlight;
+    private int served;
     private long requestBytes;
     private long responseBytes;
     private long released;
@@ -36,8 +38,14 @@ final class ResponseQueue {
     private boolean isDiscarding;
     private boolean isFinishing;
 
-    ResponseQueue(int maxInFlight) {
+    /**
+     * Creates an empty queue.
+     *
+     * @param maxForwarded limits the in-flight requests other than those of concurrent handlers
+     */
+    ResponseQueue(int maxInFlight, int maxForwarded) {
         this.maxInFlight = maxInFlight;
+        this.maxForwarded = maxForwarded;
     }
 
     /** Waits until another request may be handled, and returns false if none ever will be. */
@@ -47,7 +55,10 @@ final class ResponseQueue {
     }
 
     private boolean hasCapacity() {
-        return inFlight < maxInFlight && requestBytes < MAX_REQUEST_BYTES && hasCapacityForResponse();
+        return inFlight < maxInFlight
+                && inFlight - served < maxForwarded
+                && requestBytes < MAX_REQUEST_BYTES
+                && hasCapacityForResponse();
     }
 
     synchronized boolean hasCapacityForResponse() {
@@ -72,6 +83,11 @@ final class ResponseQueue {
             due.put(request, Optional.empty());
         }
         return true;
+    }
+
+    /** Counts the latest request as {@linkplain PipelineRequest#isServedConcurrently served}. Call it before {@link #complete}. */
+    synchronized void countAsServed() {
+        served++;
     }
 
     /** Stores a response, and returns true if the caller has become the sender and must call {@link #next}. */
@@ -125,6 +141,7 @@ final class ResponseQueue {
 
     private void release(PipelineRequest request) {
         inFlight--;
+        served -= request.isServedConcurrently() ? 1 : 0;
         requestBytes -= request.exchange().frame().remaining();
         released++;
         notifyAll();
