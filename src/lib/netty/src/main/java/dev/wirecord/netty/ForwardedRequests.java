@@ -27,6 +27,7 @@ final class ForwardedRequests {
     /** Responses that the filters have not got yet. */
     private final Queue<Received> received = new ArrayDeque<>(2);
 
+    private boolean hasNextHandler;
     private boolean needsReadComplete;
     private boolean closed;
 
@@ -46,6 +47,12 @@ final class ForwardedRequests {
     private void forward(Pending next) {
         if (closed) {
             next.response().complete(Response.disconnect());
+            return;
+        }
+        // Checked until there is one, because a handler can be added at any time.
+        hasNextHandler = hasNextHandler || !NoUpstream.appliesTo(ctx);
+        if (!hasNextHandler) {
+            next.response().complete(NoUpstream.respond(next.request()));
             return;
         }
         ByteBuf frame;

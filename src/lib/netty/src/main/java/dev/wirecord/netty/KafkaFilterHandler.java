@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * requests. That handler is normally a {@link KafkaRelay}. Any other must release each frame, flush in {@code
  * channelReadComplete}, and write one response frame for each request, in order, except for Produce with {@code acks=0}.
  *
+ * <p><b>A service</b> needs no next handler. If no later handler overrides {@code channelRead}, this one responds to ApiVersions
+ * with the APIs of {@link dev.wirecord.net.filter.Filter#serve}, and closes the channel at a request that no filter responds to.
+ * An {@code EmbeddedChannel} still keeps all requests for {@code readInbound}.
+ *
  * <p><b>Responses</b> pass through the filters and leave in request order. The future of a write completes when the filters
  * have been given the frame, which may never reach the client. From then on this handler owns the buffer.
  *
@@ -264,7 +268,8 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
          *
          * <p>A request whose response can be large, such as Fetch or Metadata, also reserves 8 MiB until that response has
          * left the filters. The reservation delays only other such requests, so by default these run one at a time, as they
-         * do on a broker. Custom APIs reserve nothing, unless the chain {@linkplain FilterChain#withCustomApiLimits limits} them.
+         * do on a broker. Custom APIs reserve nothing, unless the chain {@linkplain FilterChain#withCustomApiLimits limits} them,
+         * and neither do {@linkplain FilterChain#withConcurrentHandlers concurrent handlers}.
          *
          * @throws IllegalArgumentException if the size is not positive
          */
