@@ -9,6 +9,8 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchResponse;
@@ -21,13 +23,17 @@ import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseBrokerBuilder;
 import dev.wirecord.kafka.MetadataResponse_MetadataResponseTopicBuilder;
 import dev.wirecord.kafka.ProduceRequestBuilder;
+import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
+import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.oracle.KafkaErrorResponse;
 import dev.wirecord.samples.inventory.ReserveStockRequest;
 import dev.wirecord.samples.inventory.ReserveStockRequestCodec;
 import dev.wirecord.samples.inventory.ReserveStockResponse;
 import dev.wirecord.samples.inventory.ReserveStockResponseCodec;
+import dev.wirecord.schema.Versions;
 import dev.wirecord.type.TaggedFields;
 import dev.wirecord.type.Uuids;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -67,6 +73,31 @@ class ErrorResponsesTest {
 
         assertNull(KafkaErrorResponse.body(ApiKeys.PRODUCE, 9, bytes, Errors.KAFKA_STORAGE_ERROR));
         assertEquals(Optional.empty(), errors.create(produce.at(9).decode(bytes), 9, KafkaError.KAFKA_STORAGE_ERROR));
+    }
+
+    @Test
+    void createFrameReturnsNoResponseForAcksZero() {
+        var partition = new ProduceRequest_PartitionProduceDataBuilder().build();
+        ProduceRequestBuilder produce = new ProduceRequestBuilder()
+                .topicData(List.of(new ProduceRequest_TopicProduceDataBuilder()
+                        .partitionData(List.of(partition))
+                        .build()));
+        Versions versions = registry.request(ApiKeys.PRODUCE).versions();
+
+        for (int version = versions.lowest(); version <= versions.highest(); version++) {
+            for (short acks = -1; acks <= 1; acks++) {
+                byte[] frame = new Frames(registry)
+                        .encodeRequest(
+                                new RequestHeader(ApiKeys.PRODUCE, version, 1, "c"),
+                                produce.acks(acks).build());
+
+                assertEquals(
+                        acks != 0,
+                        errors.createFrame(ByteBuffer.wrap(frame), KafkaError.KAFKA_STORAGE_ERROR)
+                                .isPresent(),
+                        "v" + version + " with acks=" + acks);
+            }
+        }
     }
 
     @Test
