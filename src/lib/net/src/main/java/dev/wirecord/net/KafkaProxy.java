@@ -47,12 +47,13 @@ public final class KafkaProxy implements ScriptedBroker {
             ListenerConfig listener,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
+            boolean passesSaslThrough,
             CodecRegistry registry,
             PipelineConfig pipeline,
             ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(brokers, listener, clusterTls, clusterSasl, dispatcher, release);
+        server = new ProxyServer(brokers, listener, clusterTls, clusterSasl, passesSaslThrough, dispatcher, release);
     }
 
     /**

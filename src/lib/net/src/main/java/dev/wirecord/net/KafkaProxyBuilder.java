@@ -259,13 +259,15 @@ public final class KafkaProxyBuilder {
             throw new IllegalStateException("sessionLifetime requires sasl(users)");
         }
         ListenerConfig listener = new ListenerConfig(address, advertisedHost, 0, tls, wantsCertificates, limits);
+        boolean passesSaslThrough = users == null && clusterSasl == null;
         return new KafkaProxy(
                 brokers,
                 listener,
                 clusterTls,
                 clusterSasl,
+                passesSaslThrough,
                 registry == null ? CodecRegistry.load() : registry,
-                users == null && clusterSasl == null ? pipeline : pipeline.withSasl(this::addSasl),
+                passesSaslThrough ? pipeline : pipeline.withSasl(this::addSasl),
                 release);
     }
 

@@ -80,6 +80,7 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     private volatile @Nullable FilterSession session;
     private @Nullable FilterConnection connection;
+    private @Nullable KafkaRelay relay;
 
     private KafkaFilterHandler(Builder builder) {
         this.chain = builder.chain;
@@ -130,10 +131,15 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
             connection = chain.connect(SocketAddresses.toInet(channel.remoteAddress()));
             brokerId.ifPresent(connection::setBrokerId);
             clientCertificate(channel).ifPresent(connection::setClientCertificate);
-            KafkaRelay relay = channel.pipeline().get(KafkaRelay.class);
+            relay = channel.pipeline().get(KafkaRelay.class);
             if (relay != null) {
                 connection.setBrokerHost(relay.brokerAddress().getHostString());
             }
+        }
+        if (relay != null && relay.isSaslDisabled()) {
+            // The filters' own responses then no longer wait for a session check with the broker.
+            connection.setBrokerHost("");
+            relay = null;
         }
         if (newPrincipal != null) {
             connection.setPrincipal(newPrincipal);

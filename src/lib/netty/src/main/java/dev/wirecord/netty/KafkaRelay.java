@@ -1,5 +1,6 @@
 package dev.wirecord.netty;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.net.internal.limits.ThrottledLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -53,6 +54,12 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
     private @Nullable ChannelFuture connection;
     private boolean closed;
 
+    /** The ApiVersions requests minus all responses. Negative once the broker has served another request. */
+    private long apiVersionsBalance;
+
+    private boolean hasForwardedSasl;
+    private volatile boolean isSaslDisabled;
+
     /** Creates a relay with a plaintext connection to the broker and Netty's default connect timeout of 30 seconds. */
     public KafkaRelay(SocketAddress broker) {
         this(new Bootstrap().remoteAddress(Objects.requireNonNull(broker, "broker")));
@@ -86,6 +93,24 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         return SocketAddresses.toInet(address);
     }
 
+    /** Returns whether the broker has served a request without SASL. A SASL listener serves only ApiVersions that way. */
+    boolean isSaslDisabled() {
+        return isSaslDisabled;
+    }
+
+    private void observeRequest(ByteBuf frame) {
+        boolean hasApiKey = frame.readableBytes() >= Integer.BYTES + Short.BYTES;
+        int apiKey = hasApiKey ? frame.getShort(frame.readerIndex() + Integer.BYTES) : -1;
+        apiVersionsBalance += apiKey == ApiKeys.API_VERSIONS ? 1 : 0;
+        hasForwardedSasl |= apiKey == ApiKeys.SASL_HANDSHAKE || apiKey == ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    private void observeResponse() {
+        if (!isSaslDisabled && !hasForwardedSasl && --apiVersionsBalance < 0) {
+            isSaslDisabled = true;
+        }
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext client, Object message) {
         if (!(message instanceof ByteBuf frame)) {
@@ -99,6 +124,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
             frame.release();
             throw e;
         }
+        observeRequest(frame);
         // A listener even after the connect has completed, so that no frame overtakes one that is waiting for it.
         broker.addListener(connected -> {
             if (connected.isSuccess()) {
@@ -241,6 +267,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext broker, Object frame) {
             if (isFiltered(client)) {
+                observeResponse();
                 var unused = client.write(frame);
             } else {
                 ReferenceCountUtil.release(frame);

@@ -4,9 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.HeartbeatRequest;
+import dev.wirecord.kafka.HeartbeatRequestBuilder;
+import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataRequest_MetadataRequestTopicBuilder;
+import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaConnectionBuilder;
 import dev.wirecord.net.MockBroker;
@@ -21,13 +27,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** SASL termination and upstream authentication in a Netty pipeline. */
 class SaslTest extends SocketFixture {
     private static final SaslUsers CLIENTS = SaslUsers.of(Map.of("alice", "secret"));
+    private static final HeartbeatRequest HEARTBEAT = new HeartbeatRequestBuilder().build();
+
+    private static final FilterChain SERVES_HEARTBEAT = FilterChain.of(Filter.of(
+            HeartbeatRequest.class,
+            (request, context, next) -> CompletableFuture.completedFuture(new HeartbeatResponseBuilder().build())));
 
     @Test
     void authenticatesOnBothSidesOutsideTheEventLoop() throws Exception {
@@ -73,6 +86,34 @@ class SaslTest extends SocketFixture {
                         "3 of alice on the event loop",
                         "login to 127.0.0.1"),
                 events);
+    }
+
+    @Test
+    void aFilterRespondsDuringAStallOfABrokerThatHasServedTheClientWithoutSasl() throws Exception {
+        try (MockBroker kafka = MockBroker.start()) {
+            // Kafka offers SaslHandshake on every listener.
+            kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
+            try (KafkaConnection client = KafkaConnection.open(relay(SERVES_HEARTBEAT, kafka.address()))) {
+                client.send(new MetadataRequestBuilder().build()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                kafka.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+
+                assertEquals(
+                        0,
+                        client.send(HEARTBEAT)
+                                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                .errorCode());
+            }
+        }
+    }
+
+    @Test
+    void aFilterDoesNotRespondDuringTheBrokersAuthentication() throws Exception {
+        try (MockBroker kafka = MockBroker.builder().sasl(CLIENTS).start();
+                KafkaConnection client = KafkaConnection.open(relay(SERVES_HEARTBEAT, kafka.address()))) {
+            client.send(new SaslHandshakeRequest("PLAIN")).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+
+            assertThrows(ExecutionException.class, () -> client.send(HEARTBEAT).get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        }
     }
 
     private String onEventLoop() {

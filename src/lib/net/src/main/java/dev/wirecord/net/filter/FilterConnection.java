@@ -77,6 +77,9 @@ public final class FilterConnection implements AutoCloseable {
      * <p>A broker serves only one ApiVersions request before authentication. To check the session, the chain therefore
      * sends two ApiVersions requests before a connection's first such response. If sessions expire, it sends one before
      * each later response. If they do not, a principal from a filter or the transport replaces the check.
+     *
+     * <p>The check waits for the broker. It is skipped if the broker's ApiVersions response offers no SASL. Kafka's brokers
+     * always offer it, so set an empty host once the transport knows that the listener has SASL disabled.
      */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");

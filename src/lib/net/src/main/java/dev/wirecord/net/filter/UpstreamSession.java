@@ -5,6 +5,7 @@ import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.SaslAuthenticateResponse;
+import dev.wirecord.net.internal.VersionLimits;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -23,6 +24,12 @@ final class UpstreamSession {
                     response.with(request.with(Codecs.CATALOG)).body();
             // Version 0 lacks the lifetime, but its sessions expire all the same.
             canExpire |= request.apiVersion() == 0 || body.sessionLifetimeMs() > 0;
+        } else if (request.isKafkaApi(ApiKeys.API_VERSIONS) && response.hasBody() && !isAuthenticated) {
+            var offer = (ApiVersionsResponse)
+                    response.with(request.with(Codecs.CATALOG)).body();
+            if (offer.errorCode() == 0 && !offer.apiKeys().isEmpty() && !VersionLimits.offersSasl(offer)) {
+                isAuthenticated = true;
+            }
         }
     }
 

@@ -1,11 +1,9 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.codec.ApiVersionRange;
-import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.MetadataRequest;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterDiscovery {
     private static final Logger LOG = System.getLogger(ClusterDiscovery.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final String CLIENT_ID = "wirecord-proxy";
 
     private final ProxiedCluster cluster;
     private final @Nullable SaslLogin login;
@@ -62,7 +59,7 @@ final class ClusterDiscovery {
     }
 
     private List<BrokerAddress> fetchBrokers(UpstreamConnection broker) throws IOException {
-        ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
+        ByteBuffer apiVersions = UpstreamConnection.encode(new ApiVersionsRequestBuilder().build(), 0);
         Optional<ByteBuffer> probed = broker.probe(apiVersions);
         ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions, TIMEOUT);
         ApiVersionsResponse offer = (ApiVersionsResponse)
@@ -77,7 +74,7 @@ final class ClusterDiscovery {
                         .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
                         .toList())
                 .bestFor(request);
-        return call(broker, request, version).brokers().stream()
+        return broker.call(request, version, TIMEOUT).brokers().stream()
                 .map(each -> new BrokerAddress(each.nodeId(), each.host(), each.port()))
                 .toList();
     }
@@ -85,22 +82,11 @@ final class ClusterDiscovery {
     private static void authenticate(UpstreamConnection broker, SaslLogin login) throws IOException {
         try (ClientAuthenticator client = new ClientAuthenticator(login, broker.host(), broker.toString())) {
             Optional<SaslAuthenticateRequest> request =
-                    client.next(call(broker, client.handshake(), ClientAuthenticator.HANDSHAKE_VERSION));
+                    client.next(broker.call(client.handshake(), ClientAuthenticator.HANDSHAKE_VERSION, TIMEOUT));
             while (request.isPresent()) {
-                request = client.next(call(broker, request.get(), 0));
+                request = client.next(broker.call(request.get(), 0, TIMEOUT));
             }
         }
-    }
-
-    @SuppressWarnings("unchecked") // the catalog pairs requests with their responses
-    private static <R> R call(UpstreamConnection broker, KafkaRequest<R> request, int version) throws IOException {
-        int apiKey = Catalog.REGISTRY.codec(request.getClass()).apiKey();
-        ByteBuffer frame = broker.call(encode(apiKey, version, request), TIMEOUT);
-        return (R) Catalog.FRAMES.decodeResponse(frame, apiKey, version).body();
-    }
-
-    private static ByteBuffer encode(int apiKey, int version, Object request) {
-        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(new RequestHeader(apiKey, version, 0, CLIENT_ID), request));
     }
 
     /** Waits briefly for the discovery, so that a response that names a single broker does not give it another one's port. */

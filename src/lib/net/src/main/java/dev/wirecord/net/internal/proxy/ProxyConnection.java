@@ -11,6 +11,7 @@ import dev.wirecord.net.internal.dispatch.RuleChain;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The pipeline of one connection to a proxy: faults injected into its port, version check, filters, rules, the upstream broker. */
 final class ProxyConnection implements Handler {
@@ -27,12 +28,13 @@ final class ProxyConnection implements Handler {
             ProxyPort port,
             Dispatcher dispatcher,
             ResponseRewriter rewriter,
-            ProxyVersions versions) {
+            ProxyVersions versions,
+            @Nullable SaslProbe saslProbe) {
         this.client = client;
         this.broker = broker;
         this.port = port;
         this.versions = versions;
-        this.upstream = new Upstream(client, broker, port, dispatcher, rewriter);
+        this.upstream = new Upstream(client, broker, port, dispatcher, rewriter, saslProbe);
         this.filters = FilterStage.before(
                 new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream), dispatcher, client.session());
     }
@@ -58,7 +60,9 @@ final class ProxyConnection implements Handler {
     @Override
     public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         // For each request, because the first one can fail over to another broker.
-        request.session().filters().ifPresent(connection -> connection.setBrokerHost(broker.host()));
+        request.session()
+                .filters()
+                .ifPresent(connection -> connection.setBrokerHost(upstream.isSaslDisabled() ? "" : broker.host()));
         request.session().pause(port.delay());
         request.session().setBusy(false);
         client.awaitRoomForResponse(request);

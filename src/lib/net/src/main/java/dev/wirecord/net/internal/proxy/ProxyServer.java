@@ -35,6 +35,7 @@ public final class ProxyServer {
     private final ProxyVersions versions;
     private final ResponseRewriter rewriter;
     private final Set<ProxyConnection> connections = ConcurrentHashMap.newKeySet();
+    private final @Nullable SaslProbe saslProbe;
     private final ProxyPort bootstrap;
 
     /**
@@ -47,6 +48,7 @@ public final class ProxyServer {
             ListenerConfig listener,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
+            boolean passesSaslThrough,
             Dispatcher dispatcher,
             ReleaseCap release) {
         this.dispatcher = dispatcher;
@@ -56,6 +58,7 @@ public final class ProxyServer {
         discovery = new ClusterDiscovery(cluster, clusterSasl);
         versions = new ProxyVersions(dispatcher, release);
         rewriter = new ResponseRewriter(dispatcher, cluster, discovery, versions);
+        saslProbe = passesSaslThrough && dispatcher.filters().isPresent() ? new SaslProbe() : null;
         for (Endpoint broker : brokers) {
             if (cluster.isOwn(broker)) {
                 throw new IllegalArgumentException("upstream broker " + broker
@@ -82,7 +85,8 @@ public final class ProxyServer {
         ClientSocket client = new ClientSocket(transport, port.brokerId(), broker::address, limits, dispatcher);
         // This also ends a write to a broker that does not read.
         transport.onClose(broker::close);
-        ProxyConnection connection = new ProxyConnection(client, broker, port, dispatcher, rewriter, versions);
+        ProxyConnection connection =
+                new ProxyConnection(client, broker, port, dispatcher, rewriter, versions, saslProbe);
         try (broker) {
             connections.add(connection);
             connection.serve();

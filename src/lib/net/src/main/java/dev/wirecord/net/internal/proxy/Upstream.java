@@ -1,6 +1,8 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.VersionLimits;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
 final class Upstream implements RuleChain.Terminal {
@@ -44,17 +47,24 @@ final class Upstream implements RuleChain.Terminal {
     /** Whether the first request may still fail over to another broker. Only {@link #handle} uses this once the connection is open. */
     private boolean mayFailOver;
 
+    /** Null if the filters need no session check, and after its one use. */
+    private volatile @Nullable SaslProbe saslProbe;
+
+    private volatile boolean isSaslDisabled;
+
     Upstream(
             ClientSocket client,
             UpstreamConnection broker,
             ProxyPort port,
             Dispatcher dispatcher,
-            ResponseRewriter rewriter) {
+            ResponseRewriter rewriter,
+            @Nullable SaslProbe saslProbe) {
         this.client = client;
         this.broker = broker;
         this.port = port;
         this.dispatcher = dispatcher;
         this.rewriter = rewriter;
+        this.saslProbe = saslProbe;
     }
 
     /** Connects to a broker. */
@@ -94,7 +104,7 @@ final class Upstream implements RuleChain.Terminal {
                     : Optional.empty();
             startReading(probed.isPresent());
             if (probed.isPresent()) {
-                return rewriter.rewrite(request, probed.get()).now();
+                return rewrite(request, probed.get()).now();
             }
         }
         return forward(request);
@@ -161,7 +171,7 @@ final class Upstream implements RuleChain.Terminal {
         } else {
             ByteBuffer frame = frames.whole();
             try {
-                match.response().complete(rewriter.rewrite(request, frame));
+                match.response().complete(rewrite(request, frame));
             } catch (RuntimeException e) { // such as a broker for which no port is free
                 match.response().completeExceptionally(e);
             }
@@ -170,6 +180,30 @@ final class Upstream implements RuleChain.Terminal {
         // Waiting passes the client's back pressure on to the broker, and leaves the stream to a streamed response.
         // Filters need their responses even if the client is gone, to forward its remaining acks=0 requests.
         return !match.isOldest() || request.isDerived() || client.awaitSent(request);
+    }
+
+    private PipelineResponse rewrite(PipelineRequest request, ByteBuffer frame) {
+        SaslProbe probe = saslProbe;
+        if (probe != null && request.id().apiKey() == ApiKeys.API_VERSIONS && offersSasl(request, frame)) {
+            saslProbe = null;
+            isSaslDisabled = probe.isSaslDisabled(broker);
+        }
+        return rewriter.rewrite(request, frame);
+    }
+
+    /** Returns whether a probe is needed. The filter chain itself recognizes a broker that offers no SASL. */
+    private static boolean offersSasl(PipelineRequest request, ByteBuffer frame) {
+        try {
+            Object offer = request.exchange().response(Catalog.FRAMES, frame).body();
+            return VersionLimits.offersSasl((ApiVersionsResponse) offer);
+        } catch (KafkaCodecException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether the broker is known to serve this connection without SASL. */
+    boolean isSaslDisabled() {
+        return isSaslDisabled;
     }
 
     private PipelineResponse.Streamed stream(PipelineRequest request, FrameInput frames) {

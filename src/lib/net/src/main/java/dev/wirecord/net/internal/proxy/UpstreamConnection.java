@@ -1,7 +1,9 @@
 package dev.wirecord.net.internal.proxy;
 
+import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A connection to the first working one of a port's upstream addresses. One thread connects, and any may close. */
 final class UpstreamConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(UpstreamConnection.class.getName());
+    private static final String CLIENT_ID = "wirecord-proxy";
     private static final Duration LAST_CANDIDATE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Short enough for a client to reach the next candidate before its own timeout. */
@@ -59,11 +62,7 @@ final class UpstreamConnection implements AutoCloseable {
                 if (cluster.isOwn(address)) {
                     throw new IOException("Cannot connect to " + address + ": it is a port of this proxy");
                 }
-                Transport transport = Dialer.dial(address, tls, Deadline.in(timeout()));
-                current = new Connected(address, address.toString(), transport, FrameInput.responses(transport.in()));
-                if (isClosed) {
-                    transport.close();
-                }
+                dial(address, timeout());
                 return;
             } catch (IOException e) {
                 LOG.log(Level.WARNING, e.getMessage());
@@ -71,6 +70,21 @@ final class UpstreamConnection implements AutoCloseable {
             }
         }
         throw new IOException("no upstream broker is reachable");
+    }
+
+    private void dial(Endpoint address, Duration timeout) throws IOException {
+        Transport transport = Dialer.dial(address, tls, Deadline.in(timeout));
+        current = new Connected(address, address.toString(), transport, FrameInput.responses(transport.in()));
+        if (isClosed) {
+            transport.close();
+        }
+    }
+
+    /** Opens a second connection to the same broker. */
+    UpstreamConnection openAnother(Duration timeout) throws IOException {
+        UpstreamConnection other = new UpstreamConnection(port, cluster, tls);
+        other.dial(connected().address(), timeout);
+        return other;
     }
 
     private Duration timeout() {
@@ -120,6 +134,20 @@ final class UpstreamConnection implements AutoCloseable {
         ByteBuffer response = frames().whole();
         transport().setReadTimeout(Duration.ZERO);
         return response;
+    }
+
+    /** Sends one of the proxy's own requests and decodes its response, while no other request is in flight. */
+    @SuppressWarnings("unchecked") // the catalog pairs requests with their responses
+    <R> R call(KafkaRequest<R> request, int version, Duration timeout) throws IOException {
+        int apiKey = Catalog.REGISTRY.codec(request.getClass()).apiKey();
+        ByteBuffer frame = call(encode(request, version), timeout);
+        return (R) Catalog.FRAMES.decodeResponse(frame, apiKey, version).body();
+    }
+
+    /** Encodes one of the proxy's own requests. */
+    static ByteBuffer encode(KafkaRequest<?> request, int version) {
+        int apiKey = Catalog.REGISTRY.codec(request.getClass()).apiKey();
+        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(new RequestHeader(apiKey, version, 0, CLIENT_ID), request));
     }
 
     /** Makes later connections try the other candidates first. */

@@ -1,0 +1,128 @@
+package dev.wirecord.net;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.ListGroupsRequest;
+import dev.wirecord.kafka.ListGroupsRequestBuilder;
+import dev.wirecord.kafka.ListGroupsResponseBuilder;
+import dev.wirecord.kafka.SaslHandshakeRequest;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.oracle.broker.FreePort;
+import dev.wirecord.oracle.broker.SharedBroker;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A filter's own response does not wait for a broker without SASL, and stays guarded by a broker with SASL. */
+class StalledBrokerTest {
+
+    private static final SaslUsers USERS = SaslUsers.of(Map.of("alice", "secret"));
+    private static final ListGroupsRequest LIST_GROUPS = new ListGroupsRequestBuilder().build();
+
+    private static final Filter SERVES = (request, context, next) -> request.body() instanceof ListGroupsRequest
+            ? completedFuture(request.respond(new ListGroupsResponseBuilder().build()))
+            : next.send(request);
+
+    @Test
+    void aBrokerThatOffersNoSaslGetsNoExtraRequest() throws Exception {
+        try (MockBroker kafka = MockBroker.start();
+                KafkaProxy gateway = gateway(kafka.address());
+                KafkaConnection client = KafkaConnection.open(gateway.address())) {
+            kafka.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+
+            assertServed(client);
+            assertEquals("ApiVersions (1)", kafka.exchanges().toString());
+        }
+    }
+
+    @Test
+    @Tag("broker")
+    void aRealBrokerIsProbedOnceForAllOpenConnections() throws Exception {
+        try (KafkaProxy network = KafkaProxy.to(SharedBroker.get().bootstrapServers());
+                KafkaProxy gateway = gateway(network.address());
+                KafkaConnection first = KafkaConnection.open(gateway.address());
+                KafkaConnection second = KafkaConnection.open(gateway.address())) {
+            network.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+
+            assertServed(first);
+            assertServed(second);
+            assertEquals(1, network.exchanges().of(SaslHandshakeRequest.class).size());
+        }
+    }
+
+    @Test
+    void aSaslListenerIsProbedOnlyOnce() throws Exception {
+        try (MockBroker kafka = MockBroker.builder().sasl(USERS).start();
+                KafkaProxy gateway = gateway(kafka.address())) {
+            assertAnonymousClientIsDisconnected(gateway);
+            assertAnonymousClientIsDisconnected(gateway);
+
+            assertEquals(1, kafka.exchanges().of(SaslHandshakeRequest.class).size());
+        }
+    }
+
+    @Test
+    void aBrokerThatRestartsWithSaslIsProbedAgain() throws Exception {
+        int port = FreePort.choose();
+        MockBrokerBuilder broker =
+                MockBroker.builder().address(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        try (KafkaProxy gateway = gateway("127.0.0.1:" + port);
+                MockBroker plaintext = startLikeKafka(broker);
+                RawClient client = new RawClient(gateway.address())) {
+            negotiate(client);
+            plaintext.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+            assertEquals(2, client.add(0, LIST_GROUPS).send().readCorrelationId());
+            stop(plaintext);
+            assertEquals(List.of(), client.readUntilClosed());
+
+            try (MockBroker secured = broker.sasl(USERS).start()) {
+                assertAnonymousClientIsDisconnected(gateway);
+                assertEquals(
+                        1, secured.exchanges().of(SaslHandshakeRequest.class).size());
+            }
+        }
+    }
+
+    /** Starts a mock that offers SaslHandshake without SASL, as Kafka does. */
+    private static MockBroker startLikeKafka(MockBrokerBuilder builder) {
+        MockBroker kafka = builder.start();
+        kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
+        return kafka;
+    }
+
+    /** Closes a resource early, which javac rejects inside its try statement. */
+    private static void stop(MockBroker kafka) {
+        kafka.close();
+    }
+
+    private static KafkaProxy gateway(String cluster) {
+        return KafkaProxy.builder(cluster).filter(SERVES).start();
+    }
+
+    private static void negotiate(RawClient client) throws IOException {
+        client.add(0, new ApiVersionsRequestBuilder().build()).send().read(0, ApiVersionsResponse.class);
+    }
+
+    private static void assertServed(KafkaConnection client) throws Exception {
+        assertEquals(0, client.send(LIST_GROUPS).get(60, TimeUnit.SECONDS).errorCode());
+    }
+
+    private static void assertAnonymousClientIsDisconnected(KafkaProxy gateway) throws IOException {
+        try (RawClient anonymous = new RawClient(gateway.address())) {
+            negotiate(anonymous);
+            assertEquals(List.of(), anonymous.add(0, LIST_GROUPS).send().readUntilClosed());
+        }
+    }
+}
