@@ -36,16 +36,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the job, savepoint and Java-serialized objects of the first release with Flink support. {@code released/README.md} describes them. */
+/** Checks the jobs, savepoints and Java-serialized objects of the releases with Flink support. {@code released/README.md} describes them. */
 class ReleasedFlinkTest {
 
     private static final Path FLINK = Compilation.RELEASED.resolve("flink");
+    private static final Path EVENTS = ReleasedEventsTest.EVENTS;
     private static final int STORED_IDS = 6;
     private static final int TIMEOUT_SECONDS = 120;
     private static final List<String> STATES =
             List.of("route value", "route list", "route map", "depot value", "depot list", "depot map", "kryo value");
 
     private static Path rebuiltClasses;
+    private static Path rebuiltEventClasses;
     private static MiniCluster cluster;
 
     @BeforeAll
@@ -61,6 +63,8 @@ class ReleasedFlinkTest {
                 .build());
         cluster.start();
         rebuiltClasses = Compilation.compile(FLINK.resolve("src/org/example/tracking"), directory);
+        rebuiltEventClasses =
+                Compilation.compile(EVENTS.resolve("src/org/example/rental"), directory.resolve("events"));
     }
 
     @AfterAll
@@ -72,11 +76,27 @@ class ReleasedFlinkTest {
         return List.of(named("released", FLINK.resolve("classes")), named("rebuilt", rebuiltClasses));
     }
 
+    static List<Named<Path>> eventBuilds() {
+        return List.of(named("released", EVENTS.resolve("classes")), named("rebuilt", rebuiltEventClasses));
+    }
+
     @ParameterizedTest
     @MethodSource("builds")
     void jobFindsTheStateOfEveryKeyInTheSavepoint(Path classes) throws Exception {
+        assertRestores(FLINK, classes, "org.example.tracking.Tracking", STATES);
+    }
+
+    @ParameterizedTest
+    @MethodSource("eventBuilds")
+    void jobFindsTheStateOfEveryKeyInTheSavepointWithSnapshotFormat2(Path classes) throws Exception {
+        assertRestores(
+                EVENTS, classes, "org.example.rental.Fleet", List.of("station value", "station list", "station map"));
+    }
+
+    private static void assertRestores(Path release, Path classes, String jobClass, List<String> states)
+            throws Exception {
         Set<String> expected = new TreeSet<>();
-        for (String state : STATES) {
+        for (String state : states) {
             for (int id = 0; id < STORED_IDS; id++) {
                 expected.add(state + " " + id + ": restored");
             }
@@ -85,7 +105,7 @@ class ReleasedFlinkTest {
         }
 
         try (URLClassLoader loader = Compilation.loader(classes)) {
-            JobGraph job = job(loader);
+            JobGraph job = job(release, loader, jobClass);
             cluster.submitJob(job).get(TIMEOUT_SECONDS, SECONDS);
             List<String> reports = cluster.requestJobResult(job.getJobID())
                     .get(TIMEOUT_SECONDS, SECONDS)
@@ -123,14 +143,15 @@ class ReleasedFlinkTest {
         }
     }
 
-    private static JobGraph job(URLClassLoader loader) throws ReflectiveOperationException {
+    private static JobGraph job(Path release, URLClassLoader loader, String jobClass)
+            throws ReflectiveOperationException {
         Configuration config =
                 Configuration.fromMap(Map.of("parallelism.default", "1", "restart-strategy.type", "none"));
         TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
         try (context) {
             StreamExecutionEnvironment env = new StreamExecutionEnvironment(config, loader);
             @SuppressWarnings("unchecked") // Reflection loses the element type.
-            DataStream<String> reports = (DataStream<String>) loader.loadClass("org.example.tracking.Tracking")
+            DataStream<String> reports = (DataStream<String>) loader.loadClass(jobClass)
                     .getMethod("define", DataStream.class)
                     .invoke(null, env.fromSequence(0, STORED_IDS));
             reports.flatMap(new Reports());
@@ -138,7 +159,7 @@ class ReleasedFlinkTest {
             job.setClasspaths(List.of(loader.getURLs()));
             // Not a URI, because Flink does not decode the %20 of a space.
             job.setSavepointRestoreSettings(SavepointRestoreSettings.forPath(
-                    FLINK.resolve("savepoint").toAbsolutePath().toString()));
+                    release.resolve("savepoint").toAbsolutePath().toString()));
             return job;
         }
     }
