@@ -28,16 +28,25 @@ final class UnknownEnumText {
         if (value == null) {
             return null;
         }
-        for (Object constant : enumType.getEnumConstants()) {
-            if (((Enum<?>) constant).name().equals(value)) {
-                return wrap(constant);
-            }
+        OpenEnum<?> constant = constant(enumType, value);
+        if (constant != null) {
+            return constant;
         }
         try {
             return OpenEnum.unknown(Integer.parseInt(value));
         } catch (NumberFormatException notACode) {
             return OpenEnum.unknown(value);
         }
+    }
+
+    /** Returns the constant with this name, or null. */
+    static @Nullable OpenEnum<?> constant(Class<?> enumType, String name) {
+        for (Object constant : enumType.getEnumConstants()) {
+            if (((Enum<?>) constant).name().equals(name)) {
+                return wrap(constant);
+            }
+        }
+        return null;
     }
 
     /** Wraps what Jackson has read for the enum, which is null if it is configured to ignore unknown names. */
