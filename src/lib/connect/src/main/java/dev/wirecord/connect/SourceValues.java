@@ -4,15 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.json.internal.JacksonCases;
 import dev.wirecord.json.internal.JsonNames;
 import dev.wirecord.json.internal.MessageForms;
+import dev.wirecord.json.internal.NearestNames;
 import dev.wirecord.json.internal.StructOutline;
 import dev.wirecord.json.internal.StructOutline.Field;
 import dev.wirecord.logical.LogicalType.Kind;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a source's Connect data to the JSON tree that the encoder reads. The encoder reports what does not fit. */
@@ -22,22 +25,31 @@ final class SourceValues {
 
     private final String messageName;
     private final StructOutline body;
+    private final @Nullable Field sealedEvent;
     private final SourceScalars scalars;
     private final @Nullable String discriminator;
 
     SourceValues(MessageForms forms, ConverterConfig config) {
         this.messageName = forms.schema().name();
         this.body = forms.outline();
+        this.sealedEvent = JacksonCases.sealedEvent(forms);
         this.scalars = new SourceScalars(config);
         this.discriminator = config.discriminator();
     }
 
     JsonNode toJson(@Nullable Schema schema, Object value) {
         try {
-            if (!(value instanceof Struct) && !(value instanceof Map)) {
+            if (!SourceMember.isObject(value)) {
                 throw SourceScalars.mismatch("a Struct or a Map", value);
             }
-            return object(body, Kind.PLAIN, schema, value);
+            List<SourceMember> members = SourceMember.allOf(schema, value);
+            if (sealedEvent != null && sealedEvent.struct() != null && !isSinkForm(body, members)) {
+                JsonNode jacksonCase = jacksonCase(sealedEvent.struct(), members);
+                if (jacksonCase != null) {
+                    return NODES.objectNode().set(sealedEvent.name(), jacksonCase);
+                }
+            }
+            return object(body, Kind.PLAIN, members);
         } catch (RuntimeException e) {
             throw FieldException.in(messageName, e);
         }
@@ -45,11 +57,11 @@ final class SourceValues {
 
     private JsonNode value(Field field, @Nullable Schema schema, @Nullable Object value) {
         if (value instanceof Collection<?> elements) {
-            return array(field, valueSchema(schema), elements);
+            return array(field, SourceMember.valueSchema(schema), elements);
         }
         StructOutline entry = field.struct();
-        return value instanceof Map<?, ?> entries && field.kind() == Kind.MAP && entry != null
-                ? map(entry.field(0), entry.field(1), schema, entries)
+        return value != null && SourceMember.isObject(value) && field.kind() == Kind.MAP && entry != null
+                ? map(entry.field(0), entry.field(1), schema, value)
                 : single(field, schema, value);
     }
 
@@ -59,8 +71,15 @@ final class SourceValues {
         }
         Object value = DebeziumTypes.toDecimal(given);
         StructOutline struct = field.struct();
-        if (struct != null && (value instanceof Struct || value instanceof Map)) {
-            return object(struct, field.kind(), schema, value);
+        if (SourceMember.isObject(value)) {
+            if (struct != null) {
+                return object(struct, field.kind(), SourceMember.allOf(schema, value));
+            }
+            // Jackson writes some scalars as objects: wrappers, open enums and JSON values.
+            JsonNode literal = SourceMember.literal(schema, value);
+            if (literal != null) {
+                return literal;
+            }
         }
         return scalars.toJson(struct != null && field.kind() == Kind.OPTIONAL ? struct.field(0) : field, schema, value);
     }
@@ -75,10 +94,16 @@ final class SourceValues {
         return array;
     }
 
-    private JsonNode map(Field key, Field value, @Nullable Schema schema, Map<?, ?> entries) {
+    private JsonNode map(Field key, Field value, @Nullable Schema schema, Object source) {
         Schema keySchema = schema != null && schema.type() == Schema.Type.MAP ? schema.keySchema() : null;
         ObjectNode object = NODES.objectNode();
         try {
+            if (!(source instanceof Map<?, ?> entries)) {
+                // A source that infers its schema from JSON delivers every object as a Struct.
+                SourceMember.allOf(schema, source)
+                        .forEach(entry -> object.set(entry.name(), value(value, entry.schema(), entry.value())));
+                return object;
+            }
             for (Map.Entry<?, ?> entry : entries.entrySet()) {
                 if (entry.getKey() == null) {
                     throw new IllegalArgumentException("a map key must not be null");
@@ -87,7 +112,7 @@ final class SourceValues {
                 if (object.has(name)) {
                     throw new IllegalArgumentException("duplicate map key");
                 }
-                object.set(name, value(value, valueSchema(schema), entry.getValue()));
+                object.set(name, value(value, SourceMember.valueSchema(schema), entry.getValue()));
             }
         } catch (RuntimeException e) {
             throw FieldException.in("[" + object.size() + "]", e);
@@ -95,21 +120,71 @@ final class SourceValues {
         return object;
     }
 
-    private JsonNode object(StructOutline struct, Kind kind, @Nullable Schema schema, Object value) {
-        ObjectNode object = NODES.objectNode();
-        if (value instanceof Struct source) {
-            source.schema()
-                    .fields()
-                    .forEach(field ->
-                            put(object, struct, field.name(), field.schema(), source.getWithoutDefault(field.name())));
-        } else {
-            ((Map<?, ?>) value)
-                    .forEach((key, member) -> put(object, struct, String.valueOf(key), valueSchema(schema), member));
+    private JsonNode object(StructOutline struct, Kind kind, List<SourceMember> members) {
+        JsonNode jacksonCase = kind == Kind.UNION && !isSinkForm(struct, members) ? jacksonCase(struct, members) : null;
+        if (jacksonCase != null) {
+            return jacksonCase;
         }
+        ObjectNode object = NODES.objectNode();
+        members.forEach(member -> put(object, struct, member));
         if (discriminator != null && struct.field(discriminator) == null) {
             removeDiscriminator(object, struct, kind, discriminator);
         }
         return object;
+    }
+
+    /** Returns whether a sealed value, or the event around it, has the form that a sink gets: a struct for each field. */
+    private boolean isSinkForm(StructOutline struct, List<SourceMember> members) {
+        return members.stream()
+                        .allMatch(member -> struct.field(member.name()) != null
+                                ? member.value() == null || SourceMember.isObject(member.value())
+                                : isReserved(member.name()) || member.name().equals(discriminator))
+                && members.stream().anyMatch(member -> !member.name().equals(discriminator));
+    }
+
+    private static boolean isReserved(String name) {
+        return name.equals(JsonNames.UNKNOWN_TAGS) || name.equals(JsonNames.VERSION);
+    }
+
+    /** Converts a case in Jackson's form with the types of its own fields. Returns null unless exactly one case matches. */
+    private @Nullable JsonNode jacksonCase(StructOutline union, List<SourceMember> members) {
+        JacksonCases.Match match = findCase(union, members);
+        if (match == null) {
+            // A table or an inferred schema has the columns of all cases, and those of the other cases are null.
+            match = findCase(
+                    union,
+                    members.stream().filter(member -> member.value() != null).toList());
+        }
+        StructOutline struct = match == null ? null : match.unionCase().struct();
+        if (match == null || struct == null) {
+            return null;
+        }
+        List<SourceMember> components = new ArrayList<>();
+        for (SourceMember member : members) {
+            Object value = member.value();
+            if (!member.name().equals(match.typeId())) {
+                if (value != null || struct.field(member.name()) != null) {
+                    components.add(member);
+                }
+            } else if (match.isWrapper() && value != null) {
+                components.addAll(SourceMember.allOf(member.schema(), value));
+            }
+        }
+        return NODES.objectNode().set(match.unionCase().name(), object(struct, Kind.PLAIN, components));
+    }
+
+    private static JacksonCases.@Nullable Match findCase(StructOutline union, List<SourceMember> members) {
+        ObjectNode shape = NODES.objectNode();
+        for (SourceMember member : members) {
+            JsonNode literal = SourceMember.literal(member.schema(), member.value());
+            // Only the name of any other member counts, and whether it is an object.
+            shape.set(
+                    member.name(),
+                    literal != null
+                            ? literal
+                            : SourceMember.isObject(member.value()) ? NODES.objectNode() : NODES.nullNode());
+        }
+        return JacksonCases.find(union, shape);
     }
 
     private static void removeDiscriminator(ObjectNode object, StructOutline struct, Kind kind, String name) {
@@ -127,23 +202,24 @@ final class SourceValues {
         }
     }
 
-    private void put(
-            ObjectNode object, StructOutline struct, String name, @Nullable Schema schema, @Nullable Object value) {
+    private void put(ObjectNode object, StructOutline struct, SourceMember member) {
         try {
-            Field target = struct.field(name);
+            Field target = struct.field(member.name());
             if (target != null) {
-                putField(object, name, target, schema, value);
+                putField(object, member.name(), target, member.schema(), member.value());
             } else {
-                putOther(object, name, value);
+                putOther(object, struct, member);
             }
         } catch (RuntimeException e) {
-            throw FieldException.in(name, e);
+            throw FieldException.in(member.name(), e);
         }
     }
 
-    private void putOther(ObjectNode object, String name, @Nullable Object value) {
+    private void putOther(ObjectNode object, StructOutline struct, SourceMember member) {
+        String name = member.name();
+        Object value = member.value();
         if (value == null) {
-            if (!name.equals(JsonNames.UNKNOWN_TAGS) && !name.equals(JsonNames.VERSION)) {
+            if (!isReserved(name)) {
                 object.putNull(name);
             }
         } else if (name.equals(JsonNames.UNKNOWN_TAGS)) {
@@ -151,12 +227,15 @@ final class SourceValues {
         } else if (name.equals(JsonNames.VERSION) && value instanceof Number version) {
             object.put(name, version.longValue());
         } else {
-            // The encoder rejects an unknown name, and suggests a similar one.
-            object.put(
-                    name,
-                    name.equals(discriminator)
-                            ? value.toString()
-                            : value.getClass().getSimpleName());
+            // The encoder reads the member if it is part of one of Jackson's forms, and otherwise rejects its name.
+            JsonNode literal = SourceMember.literal(member.schema(), value);
+            if (literal == null) {
+                String question = NearestNames.question(
+                        name, struct.fields().stream().map(Field::name).toList());
+                throw new IllegalArgumentException(
+                        struct.schema().name() + " has no such member" + (question.isEmpty() ? "" : "; " + question));
+            }
+            object.set(name, literal);
         }
     }
 
@@ -178,11 +257,5 @@ final class SourceValues {
             object.putNull(name);
         }
         // Otherwise the field is omitted, which the encoder accepts for tagged and versioned fields.
-    }
-
-    private static @Nullable Schema valueSchema(@Nullable Schema container) {
-        return container != null && (container.type() == Schema.Type.ARRAY || container.type() == Schema.Type.MAP)
-                ? container.valueSchema()
-                : null;
     }
 }

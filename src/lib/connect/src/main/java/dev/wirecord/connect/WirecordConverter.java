@@ -54,7 +54,8 @@ public final class WirecordConverter implements Converter, Versioned {
      * {@code json.topics} get plain JSON.
      *
      * <p>Fields are matched by their JSON name or by the name of their component. A field accepts each Connect type
-     * that a sink can get for it, and its JSON forms.
+     * that a sink can get for it, and its JSON forms. Those include what Jackson writes, as delivered by a source that
+     * infers its schema from JSON: a {@code Struct} for a map, or a sealed case without its wrapper.
      * <ul>
      *   <li>Optional, tagged and versioned fields may be missing or null. Any other missing field is an error, and so
      *       is an unknown one.

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.json.internal.StructOutline.Field;
+import dev.wirecord.logical.Events;
+import dev.wirecord.logical.LogicalType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,16 +13,42 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the case of a sealed interface in Jackson's JSON: by its type id, or else by the names of its components. */
-final class JacksonCases {
+public final class JacksonCases {
 
     private JacksonCases() {}
 
+    /**
+     * A case, and where its components are.
+     *
+     * @param typeId the member that names the case; null if the case was deduced from its components
+     * @param isWrapper whether the components are inside that member, and not beside it
+     */
+    public record Match(Field unionCase, @Nullable String typeId, boolean isWrapper) {}
+
+    /** Returns the only field of a sealed event, whose case Jackson writes alone; null for any other message. */
+    public static @Nullable Field sealedEvent(MessageForms forms) {
+        StructOutline body = forms.outline();
+        return Events.isEvent(forms.schema())
+                        && body.fields().size() == 1
+                        && body.field(0).kind() == Kind.UNION
+                ? body.field(0)
+                : null;
+    }
+
     /** Returns the object with the case as its only member, or null unless the JSON identifies exactly one case. */
     static @Nullable JsonNode toUnion(StructOutline union, JsonNode json) {
-        if (!(json instanceof ObjectNode object)) {
+        Match match = json instanceof ObjectNode object ? find(union, object) : null;
+        if (match == null) {
             return null;
         }
-        List<JsonNode> matches = new ArrayList<>();
+        ObjectNode rest = JsonNodeFactory.instance.objectNode().setAll((ObjectNode) json);
+        JsonNode typeId = match.typeId() == null ? null : rest.remove(match.typeId());
+        return JsonNodeFactory.instance.objectNode().set(match.unionCase().name(), match.isWrapper() ? typeId : rest);
+    }
+
+    /** Returns the case of an object, or null unless it identifies exactly one. */
+    public static @Nullable Match find(StructOutline union, ObjectNode object) {
+        List<Match> matches = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             JsonNode value = member.getValue();
             // The text of a component could equal a case's name by chance.
@@ -29,12 +57,11 @@ final class JacksonCases {
             }
             Field byKey = object.size() == 1 && value.isObject() ? named(union, member.getKey()) : null;
             if (byKey != null) {
-                matches.add(wrap(byKey, value));
+                matches.add(new Match(byKey, member.getKey(), /* isWrapper= */ true));
             }
             Field byValue = value.isTextual() ? named(union, value.textValue()) : null;
             if (byValue != null) {
-                ObjectNode rest = JsonNodeFactory.instance.objectNode().setAll(object);
-                matches.add(wrap(byValue, rest.without(member.getKey())));
+                matches.add(new Match(byValue, member.getKey(), /* isWrapper= */ false));
             }
         }
         if (matches.isEmpty()) {
@@ -44,7 +71,7 @@ final class JacksonCases {
     }
 
     // An empty object is also what remains of an unknown case, so it identifies none.
-    private static @Nullable JsonNode deduce(StructOutline union, ObjectNode object) {
+    private static @Nullable Match deduce(StructOutline union, ObjectNode object) {
         List<String> names = object.properties().stream()
                 .filter(member -> !member.getValue().equals(JacksonForms.NO_TAGGED_FIELDS))
                 .map(Map.Entry::getKey)
@@ -55,7 +82,7 @@ final class JacksonCases {
         Field match = names.isEmpty() || isUnion
                 ? null
                 : only(union, each -> names.stream().allMatch(name -> has(each, name)));
-        return match == null ? null : wrap(match, object);
+        return match == null ? null : new Match(match, null, /* isWrapper= */ false);
     }
 
     /** Finds a case by a type id such as {@code card}, {@code GIFT_CARD} or {@code com.example.Payment$Card}. */
@@ -73,9 +100,5 @@ final class JacksonCases {
 
     private static boolean has(Field unionCase, String component) {
         return unionCase.struct() != null && unionCase.struct().field(component) != null;
-    }
-
-    private static JsonNode wrap(Field unionCase, JsonNode content) {
-        return JsonNodeFactory.instance.objectNode().set(unionCase.name(), content);
     }
 }

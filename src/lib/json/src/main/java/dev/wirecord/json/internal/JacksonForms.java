@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.json.internal.StructOutline.Field;
-import dev.wirecord.logical.Events;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.schema.ArrayType;
@@ -36,11 +35,8 @@ final class JacksonForms {
     static JsonNode convert(MessageForms forms, JsonNode document) {
         StructOutline body = forms.outline();
         JacksonForms converter = new JacksonForms(forms.schema());
-        // A sealed event has one field, but Jackson writes the case alone.
-        if (Events.isEvent(forms.schema())
-                && body.fields().size() == 1
-                && body.field(0).kind() == Kind.UNION) {
-            Field value = body.field(0);
+        Field value = JacksonCases.sealedEvent(forms);
+        if (value != null) {
             boolean isWrapped =
                     document.size() == 1 && document.path(value.name()).isObject();
             JsonNode union =

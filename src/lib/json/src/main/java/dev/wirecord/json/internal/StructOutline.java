@@ -111,7 +111,8 @@ public final class StructOutline {
         return byName.get(name);
     }
 
-    List<Field> fields() {
+    /** Returns the fields in the order of the schema. */
+    public List<Field> fields() {
         return fields;
     }
 }
