@@ -54,12 +54,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Error Prone and NullAway check everything except generated sources and the files in .mvn/unchecked.properties. -->
-    <unchecked.directories>target/generated-[^/]+</unchecked.directories>
-    <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/((${unchecked.directories})/.*|java/(${unchecked.files})[.]java) -Xep:NullAway:ERROR</error-prone>
-    <checks.main>${error-prone} -XepOpt:NullAway:AnnotatedPackages=dev.wirecord -XepOpt:NullAway:UnannotatedSubPackages=dev.wirecord.kafka,dev.wirecord.explorer.template -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,org.openjdk.jmh.annotations.Param -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:UnannotatedClasses=${unchecked.classes}</checks.main>
-    <checks.test>${error-prone} -XepOpt:NullAway:OnlyNullMarked=true</checks.test>
-
     <!-- Test JVMs are short-lived and share the cores: the C2 compiler took half of their CPU time, and parallel GC gains nothing.
          With C1 alone the code cache would shrink to 48 MB. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
@@ -68,6 +62,8 @@
     <!-- The default build excludes these tests and -Prest selects them, so the two run each test exactly once. -->
     <test.rest>browser | jdk | ((broker | slow) &amp; !core)</test.rest>
     <excludedGroups>${test.rest}</excludedGroups>
+    <!-- Skips the plugin executions that belong to those tests. -->
+    <test.rest.skip>true</test.rest.skip>
 
     <apicurio.version>2.6.13.Final</apicurio.version>
     <assertj.version>3.27.3</assertj.version>
@@ -461,44 +457,19 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <parameters>false</parameters>
+            <!-- Not a processor: any entry keeps javac from searching the class path for one. Modules append theirs. -->
             <annotationProcessorPaths>
               <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
+                <groupId>org.jspecify</groupId>
+                <artifactId>jspecify</artifactId>
+                <version>${jspecify.version}</version>
               </path>
             </annotationProcessorPaths>
             <compilerArgs>
               <!-- "processing" would report every annotation that no processor claims, JUnit's and AutoService's among them. -->
               <arg>-Xlint:all,-processing</arg>
-              <!-- Error Prone needs both. -->
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${checks.main}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${checks.test}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -529,45 +500,6 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>properties-maven-plugin</artifactId>
-        <version>1.2.1</version>
-        <executions>
-          <execution>
-            <id>unchecked-classes</id>
-            <goals>
-              <goal>read-project-properties</goal>
-            </goals>
-            <phase>validate</phase>
-            <configuration>
-              <files>
-                <file>${maven.multiModuleProjectDirectory}/.mvn/unchecked.properties</file>
-              </files>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- NullAway takes class names, Error Prone a regular expression for paths, in which the dots match the slashes. -->
-            <id>unchecked-files</id>
-            <goals>
-              <goal>regex-property</goal>
-            </goals>
-            <phase>initialize</phase>
-            <configuration>
-              <name>unchecked.files</name>
-              <value>${unchecked.classes}</value>
-              <regex>,</regex>
-              <replacement>|</replacement>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-plugin.version}</version>
@@ -586,14 +518,6 @@
             <formatAnnotations/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-sources</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -619,6 +543,7 @@
       <id>full</id>
       <properties>
         <excludedGroups/>
+        <test.rest.skip>${maven.test.skip}</test.rest.skip>
       </properties>
     </profile>
     <profile>
@@ -627,6 +552,7 @@
       <properties>
         <groups>${test.rest}</groups>
         <excludedGroups/>
+        <test.rest.skip>${maven.test.skip}</test.rest.skip>
       </properties>
     </profile>
     <profile>
@@ -639,6 +565,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <test.rest.skip>${maven.test.skip}</test.rest.skip>
       </properties>
     </profile>
     <profile>
@@ -647,26 +574,53 @@
       <properties>
         <excludedGroups>broker,browser,jdk,slow</excludedGroups>
         <test.seeds.percent>10</test.seeds.percent>
-        <!-- An argument cannot be empty, so these repeat another one. -->
-        <checks.main>-XDcompilePolicy=simple</checks.main>
-        <checks.test>-XDcompilePolicy=simple</checks.test>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>
-      <!-- Who only installs need not wait for what checks the sources. -->
-      <id>unchecked</id>
+      <!-- Writes each module's class path for .ci/check, which needs the compiled tests as well. -->
+      <id>class-paths</id>
       <activation>
         <property>
-          <name>maven.test.skip</name>
+          <name>!maven.test.skip</name>
         </property>
       </activation>
-      <properties>
-        <!-- An argument cannot be empty, so these repeat another one. -->
-        <checks.main>-XDcompilePolicy=simple</checks.main>
-        <checks.test>-XDcompilePolicy=simple</checks.test>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/classpath.txt</outputFile>
+                  <excludeTypes>pom</excludeTypes>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The class path of .ci/StaticChecks.java. -->
+      <id>checkers</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${error-prone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- What a repository asks of a release: sources, documentation and signatures. -->

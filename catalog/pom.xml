@@ -171,6 +171,7 @@
             </goals>
             <phase>generate-test-sources</phase>
             <configuration>
+              <skip>${test.rest.skip}</skip>
               <includes>**/*.json</includes>
               <artifactItems>
                 <artifactItem>
@@ -189,6 +190,7 @@
             </goals>
             <phase>generate-test-sources</phase>
             <configuration>
+              <skip>${test.rest.skip}</skip>
               <outputDirectory>${older-kafka}/jars</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -241,6 +243,23 @@
             <id>default-testCompile</id>
             <configuration>
               <useModulePath>false</useModulePath>
+              <testExcludes>
+                <testExclude>dev/wirecord/kafka/older/**</testExclude>
+              </testExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Generating Kafka 3.9's records takes ten seconds, for one slow test. -->
+            <id>older-kafka</id>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <skip>${test.rest.skip}</skip>
+              <useModulePath>false</useModulePath>
+              <testIncludes>
+                <testInclude>dev/wirecord/kafka/older/**</testInclude>
+              </testIncludes>
               <compilerArgs combine.children="append">
                 <arg>-Awirecord.schemas=${older-kafka}/schemas</arg>
                 <arg>-Awirecord.provider=dev.wirecord.kafka.older.KafkaCodecs</arg>
@@ -251,23 +270,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <!-- Generating Kafka 3.9's records takes ten seconds, for one slow test. -->
-              <testExcludes>
-                <testExclude>dev/wirecord/kafka/older/**</testExclude>
-              </testExcludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -81,6 +81,9 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <!-- The default build skips this, so -Prest runs all tests here, and not only the slow ones. -->
+              <skip>${test.rest.skip}</skip>
+              <groups>any() | none()</groups>
               <reportNameSuffix>older-netty</reportNameSuffix>
               <classpathDependencyExcludes>
                 <exclude>io.netty:*</exclude>

@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- For its static checks and dependency versions. -->
+  <!-- For its plugin and dependency versions. -->
   <parent>
     <groupId>dev.wirecord</groupId>
     <artifactId>wirecord-parent</artifactId>

@@ -45,6 +45,7 @@ class DirectViewsTest {
     private final Frames views = copying.withViews();
 
     @Test
+    @Tag("slow")
     void bodiesHaveTheSameValues() {
         forEachVersion((codec, version) -> {
             for (int seed = 0; seed < INSTANCES; seed++) {
@@ -65,6 +66,7 @@ class DirectViewsTest {
     }
 
     @Test
+    @Tag("slow")
     void corruptBodiesHaveTheSameValuesOrErrors() {
         AtomicInteger rejected = new AtomicInteger();
         forEachVersion((codec, version) -> {
@@ -82,6 +84,7 @@ class DirectViewsTest {
     }
 
     @Test
+    @Tag("slow")
     void framesHaveTheSameValuesAndErrors() {
         forEachVersion((codec, version) -> {
             if (codec.type() == MessageType.REQUEST || codec.type() == MessageType.RESPONSE) {

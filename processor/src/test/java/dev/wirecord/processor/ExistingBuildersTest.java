@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record keeps a builder or index that Wirecord did not generate. */
 @Tag("slow")
-@Tag("core")
 class ExistingBuildersTest {
 
     private static final JavaFileObject BILL = message("shop.Bill", "List<Item> items");

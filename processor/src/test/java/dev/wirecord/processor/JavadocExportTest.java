@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kafka's generator parses a schema with Jackson and pastes each {@code about} into a Java string literal unchanged. */
 @Tag("slow")
-@Tag("core")
 class JavadocExportTest {
 
     @TempDir

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processors of other projects see the records, and where there are none javac has nothing to warn of. */
 @Tag("slow")
-@Tag("core")
 class OtherProcessorsTest {
 
     private static final JavaFileObject PLAIN = source("org.example.Plain", "class Plain {}");

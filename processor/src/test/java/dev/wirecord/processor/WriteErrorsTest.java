@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** What cannot be written is refused with the path of the value, wherever in the message it is. */
 @Tag("slow")
-@Tag("core")
 class WriteErrorsTest {
 
     private static final String FIELD_ADVICE =

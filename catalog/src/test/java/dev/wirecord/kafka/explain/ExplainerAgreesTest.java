@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * Two implementations, one truth: generated codecs, which have their layout built in, and the explainer, which asks the
  * schema field by field, make the same of the same bytes in every message and version.
  */
+@Tag("slow")
 class ExplainerAgreesTest {
 
     private static final int MESSAGE_VERSIONS = 744;
@@ -72,7 +73,6 @@ class ExplainerAgreesTest {
     }
 
     @Test
-    @Tag("slow")
     void bytesCutShortFailAtTheSamePlaceForTheSameReason() {
         forEachVersion((message, version) -> {
             byte[] bytes = draw(message, version, 0);

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Codecs of records with up to the maximum number of components, whose methods are split. */
 @Tag("slow")
-@Tag("core")
 class WideRecordsTest {
 
     // HotSpot's defaults.

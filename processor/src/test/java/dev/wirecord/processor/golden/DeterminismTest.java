@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same sources give the same files, byte for byte, in whatever order and however often they are compiled. */
 @Tag("slow")
-@Tag("core")
 class DeterminismTest {
 
     private static final Map<String, byte[]> BASELINE = compile(sources());

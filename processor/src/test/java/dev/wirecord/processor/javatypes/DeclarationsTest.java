@@ -41,7 +41,6 @@ class DeclarationsTest {
             S s, T t | sealed interface S {} sealed interface T {} @KafkaCode(0) record R(int a) implements S, T {}
             """)
     @Tag("slow")
-    @Tag("core")
     void works(String components, String types) {
         roundTrip(compile(components, types));
     }
@@ -70,7 +69,6 @@ class DeclarationsTest {
             Remove `private` from P. | R r | record R(@KafkaField(adapter = R.class) Deque<? extends R.P[]> p) { [private~] static class P {} static int toWire(Deque<? extends P[]> p) { return 0; } static Deque<? extends P[]> fromWire(int i) { return null; } }
             """)
     @Tag("slow")
-    @Tag("core")
     void adviceWorksInOneStep(String text, String components, String types) {
         assertOneError(text, compile(components.replaceAll(EDIT, "$1"), types.replaceAll(EDIT, "$1")));
         assertThat(compile(components.replaceAll(EDIT, "$2"), types.replaceAll(EDIT, "$2")))

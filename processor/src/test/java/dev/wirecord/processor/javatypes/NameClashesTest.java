@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program's names never clash with those that conversions add to generated code and schemas. */
 @Tag("slow")
-@Tag("core")
 class NameClashesTest {
 
     private static final String COMPONENTS = """

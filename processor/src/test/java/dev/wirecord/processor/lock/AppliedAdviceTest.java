@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pastes the source text from the lock's errors into the released record. The result must compile, read a stored value, and still write it after the next edit. */
 @Tag("slow")
-@Tag("core")
 class AppliedAdviceTest extends OrderFixture {
 
     private static final String TYPES = """

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A draft version can change until it is stable, with a note for the programs that were built with it. */
 @Tag("slow")
-@Tag("core")
 class DraftVersionTest extends LockFixture {
 
     private static final String STABLE = ", versions = \"0-1\"";

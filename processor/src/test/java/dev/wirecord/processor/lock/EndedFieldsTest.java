@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a program can stop setting a field whose versions have ended. */
 @Tag("slow")
-@Tag("core")
 class EndedFieldsTest extends OrderFixture {
 
     @ParameterizedTest

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies compatible edits to a locked first release, and checks the results in the comments. */
 @Tag("slow")
-@Tag("core")
 class EvolutionPageTest extends OrderFixture {
 
     private static final String FIRST_RELEASE = "The first release";

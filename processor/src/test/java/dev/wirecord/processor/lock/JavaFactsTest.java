@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the edits that keep a field's layout, but can change its bytes or values. */
 @Tag("slow")
-@Tag("core")
 class JavaFactsTest extends OrderFixture {
 
     private static final String MICROS = """

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** Following the advice of a lock error compiles without further diagnostics. */
 @Tag("slow")
-@Tag("core")
 class LockAdviceTest extends LockFixture {
 
     /** Declares an order; {@code @(} abbreviates {@code @KafkaField(}. */

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** The wire lock of records with {@code @KafkaEvent}, message adapters, URIs and collections. */
 @Tag("slow")
-@Tag("core")
 class LockedEventsTest extends LockFixture {
 
     private static final String EVENT = "@KafkaEvent";

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 
 /** The lock on enums that are encoded by name, and on {@code OpenEnum}. */
 @Tag("slow")
-@Tag("core")
 class LockedNamesTest extends OrderFixture {
 
     @Test

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the accepted edits of a locked field in both directions, and which of them get a note. */
 @Tag("slow")
-@Tag("core")
 class MeaningNotesTest extends OrderFixture {
 
     private static final String TYPES = """

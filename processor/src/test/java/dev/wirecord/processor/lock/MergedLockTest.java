@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests two branches that each add version 1, with fields that are too far apart for a conflict of their own. */
 @Tag("slow")
-@Tag("core")
 class MergedLockTest extends OrderFixture {
 
     private static final String DISCOUNT = "@(versions = '1+') int discount, ";

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A locked layout follows its API key from one record to another. */
 @Tag("slow")
-@Tag("core")
 class MovedKeyTest extends LockFixture {
 
     private static final JavaFileObject PLAIN = source("shop.PayRequest", "record PayRequest(int cents) {}");

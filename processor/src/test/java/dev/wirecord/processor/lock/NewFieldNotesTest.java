@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which new fields get a note. */
 @Tag("slow")
-@Tag("core")
 class NewFieldNotesTest extends OrderFixture {
 
     private static final String TYPES = """

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the removal of a constant from an {@code OpenEnum}, whose code or name stays reserved. */
 @Tag("slow")
-@Tag("core")
 class RemovedConstantsTest extends OrderFixture {
 
     private static final String REMOVED = "[LockConstantRemoved] Constant B of s";

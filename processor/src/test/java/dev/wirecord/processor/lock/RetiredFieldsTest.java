@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A retired tag stays locked, and data that was stored with it stays readable. */
 @Tag("slow")
-@Tag("core")
 class RetiredFieldsTest extends OrderFixture {
 
     private static final String DISCOUNT = "@(tag = 0) int discount";

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests untagged retired fields: the codec skips the stored value and writes the default at its position. */
 @Tag("slow")
-@Tag("core")
 class RetiredPositionsTest extends OrderFixture {
 
     private static final String RETIRED = "[LockBytesChange] Retired.fax is retired, so it is written as its default";

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests compilations that have a type in a message, but not the message, as IDEs and Maven run them. */
 @Tag("slow")
-@Tag("core")
 class StaleCodecsTest extends LockFixture {
 
     private static final JavaFileObject ORDER = message("shop.Order", "Transfer transfer");

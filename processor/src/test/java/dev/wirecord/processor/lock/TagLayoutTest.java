@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A released program may write a tag that it does not know in another version, so the tag must mean the same there. */
 @Tag("slow")
-@Tag("core")
 class TagLayoutTest extends OrderFixture {
 
     private static final String TYPES = """

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a field that has another name than the one in its place in a released draft. */
 @Tag("slow")
-@Tag("core")
 class ReleasedDraftsTest {
 
     private static final String SEND =

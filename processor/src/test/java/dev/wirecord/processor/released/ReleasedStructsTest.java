@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of an earlier release survive changes to structs and their map keys. */
 @Tag("slow")
-@Tag("core")
 class ReleasedStructsTest {
 
     private final Releases releases;
