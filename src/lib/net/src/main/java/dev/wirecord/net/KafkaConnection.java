@@ -1,13 +1,9 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.ApiVersionRange;
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
-import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.codec.NegotiatedVersions;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.net.internal.client.InFlightRequests;
-import dev.wirecord.net.internal.client.RequestSender;
+import dev.wirecord.net.internal.client.Client;
 import dev.wirecord.net.internal.transport.Endpoint;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -33,7 +29,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>A request that cannot be encoded, or whose response cannot be decoded, fails alone, with a {@link KafkaCodecException}.
  * When the connection is lost, or a request times out, the connection closes: all in-flight requests fail with the
  * same {@link java.io.IOException}, and so do later ones at once. It is a {@link java.net.SocketTimeoutException} after a
- * timeout, and an {@link javax.net.ssl.SSLException} if TLS failed.
+ * timeout, and an {@link javax.net.ssl.SSLException} if TLS failed. The server may have handled such a request, unless the
+ * failure is a {@link RequestNotHandledException}. With {@link KafkaConnectionBuilder#reconnect}, later requests open a new
+ * connection instead.
  *
  * <h2>Threads</h2>
  *
@@ -42,19 +40,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class KafkaConnection implements AutoCloseable {
 
-    private final InFlightRequests inFlight;
-    private final CodecRegistry registry;
-    private final List<ApiVersionRange> brokerVersions;
-    private final NegotiatedVersions versions;
-    private final RequestSender sender;
+    private final Client client;
 
-    KafkaConnection(
-            InFlightRequests inFlight, CodecRegistry registry, List<ApiVersionRange> brokerVersions, String clientId) {
-        this.inFlight = inFlight;
-        this.registry = registry;
-        this.brokerVersions = brokerVersions;
-        this.versions = registry.negotiate(brokerVersions);
-        this.sender = new RequestSender(inFlight, registry, clientId);
+    KafkaConnection(Client client) {
+        this.client = client;
     }
 
     /**
@@ -96,14 +85,7 @@ public final class KafkaConnection implements AutoCloseable {
      * @return the response, as {@link #send(KafkaRequest)} does
      */
     public <R> CompletableFuture<R> send(Object request, Class<R> response) {
-        Objects.requireNonNull(request, "request");
-        try {
-            int version = versions.bestFor(request);
-            requireResponse(request, response);
-            return sender.call(request, response, version);
-        } catch (KafkaCodecException | IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return client.send(Objects.requireNonNull(request, "request"), response);
     }
 
     /**
@@ -115,42 +97,30 @@ public final class KafkaConnection implements AutoCloseable {
      *     has no response
      */
     public CompletableFuture<ByteBuffer> sendFrame(ByteBuffer request) {
-        try {
-            return sender.call(request);
-        } catch (KafkaCodecException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return client.sendFrame(request);
     }
 
     /**
      * Returns the broker's supported API versions, from its ApiVersions response or from
-     * {@link KafkaConnectionBuilder#versions}.
+     * {@link KafkaConnectionBuilder#versions}. After a reconnect they are those of the new connection.
      */
     public List<ApiVersionRange> versions() {
-        return brokerVersions;
+        return client.versions();
     }
 
     /**
      * Returns false once the connection has been closed or lost, or a request has timed out. It never opens again. A peer that
      * has vanished without closing its socket is noticed only when a request times out.
+     *
+     * <p>With {@link KafkaConnectionBuilder#reconnect}, it returns true until {@link #close}.
      */
     public boolean isOpen() {
-        return inFlight.isOpen();
-    }
-
-    private void requireResponse(Object request, Class<?> response) {
-        MessageCodec<?> known =
-                registry.response(registry.codec(request.getClass()).apiKey());
-        if (!response.isAssignableFrom(known.recordType())) {
-            throw new IllegalArgumentException(
-                    "The response to " + request.getClass().getName() + " is a "
-                            + known.recordType().getName() + ", not a " + response.getName());
-        }
+        return client.isOpen();
     }
 
     /** Closes the connection and stops its threads. In-flight requests fail. */
     @Override
     public void close() {
-        inFlight.close();
+        client.close();
     }
 }

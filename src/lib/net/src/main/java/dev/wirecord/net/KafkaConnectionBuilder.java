@@ -2,13 +2,9 @@ package dev.wirecord.net;
 
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.net.internal.client.ClientHandshake;
-import dev.wirecord.net.internal.client.InFlightRequests;
-import dev.wirecord.net.internal.client.Reauthenticator;
-import dev.wirecord.net.internal.transport.Deadline;
-import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.client.Client;
+import dev.wirecord.net.internal.client.ClientConfig;
 import dev.wirecord.net.internal.transport.Endpoint;
-import dev.wirecord.net.internal.transport.Transport;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,6 +39,7 @@ public final class KafkaConnectionBuilder {
     private @Nullable List<ApiVersionRange> versions;
     private @Nullable SSLContext tls;
     private @Nullable SaslLogin sasl;
+    private boolean reconnects;
 
     KafkaConnectionBuilder(Endpoint broker) {
         this.broker = broker;
@@ -134,6 +131,22 @@ public final class KafkaConnectionBuilder {
     }
 
     /**
+     * Sets whether a lost connection is replaced; false by default. The next request then opens a new one, with TLS,
+     * authentication and version negotiation. Requests wait for it in order, within their {@link #requestTimeout}. Failed
+     * attempts are repeated after a backoff that grows from 50 ms to 1 second, but a failed authentication fails the waiting
+     * requests at once. {@link #open} still makes only one attempt.
+     *
+     * <p>No request is ever sent twice. One that was not sent at all fails with {@link RequestNotHandledException}, and is safe
+     * to repeat. After any other {@link IOException}, the server may have handled it.
+     *
+     * <p>Reconnecting runs on a thread of its own, and so does the token supplier of {@link #sasl}.
+     */
+    public KafkaConnectionBuilder reconnect(boolean enabled) {
+        reconnects = enabled;
+        return this;
+    }
+
+    /**
      * Connects, and blocks until requests can be sent.
      *
      * @throws UncheckedIOException if connecting fails. Its cause is a {@link java.net.SocketTimeoutException} after a
@@ -141,34 +154,20 @@ public final class KafkaConnectionBuilder {
      *     authentication failed, and another {@link IOException} otherwise
      */
     public KafkaConnection open() {
-        CodecRegistry codecs = registry == null ? CodecRegistry.load() : registry;
-        Deadline deadline = Deadline.in(connectTimeout);
         try {
-            return Dialer.dial(
-                    broker, tls, deadline, (transport, attempt) -> handshake(transport, codecs, attempt, deadline));
+            return new KafkaConnection(Client.open(new ClientConfig(
+                    broker,
+                    clientId,
+                    connectTimeout,
+                    requestTimeout,
+                    registry == null ? CodecRegistry.load() : registry,
+                    versions,
+                    tls,
+                    sasl,
+                    reconnects,
+                    RequestNotHandledException::new)));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
-        }
-    }
-
-    private KafkaConnection handshake(Transport transport, CodecRegistry codecs, Deadline attempt, Deadline overall)
-            throws IOException {
-        InFlightRequests inFlight = InFlightRequests.start(broker, transport, tls != null, codecs);
-        try {
-            List<ApiVersionRange> brokerVersions = versions == null
-                    ? ClientHandshake.initial(inFlight, clientId, attempt).fetchVersions()
-                    : versions;
-            if (sasl != null) {
-                // An address that has responded to ApiVersions works, so it gets all the remaining time.
-                Deadline deadline = versions == null ? overall : attempt;
-                new Reauthenticator(inFlight, sasl, brokerVersions, clientId, connectTimeout, requestTimeout)
-                        .authenticate(ClientHandshake.initial(inFlight, clientId, deadline));
-            }
-            inFlight.startTimer(requestTimeout);
-            return new KafkaConnection(inFlight, codecs, brokerVersions, clientId);
-        } catch (Throwable e) {
-            inFlight.close();
-            throw e;
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
+import dev.wirecord.net.internal.dispatch.ServiceConfig;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.OfferedVersions;
 import dev.wirecord.net.internal.server.ServerConnection;
@@ -22,7 +23,8 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * A Kafka protocol server whose responses are scripted with rules, for Kafka's APIs or custom ones.
+ * A Kafka protocol server, for Kafka's APIs or custom ones. {@link #service} configures one for production, and tests script its
+ * responses with rules.
  *
  * <pre>{@code
  * try (KafkaServer server = KafkaServer.start()) {
@@ -41,12 +43,13 @@ public final class KafkaServer implements ScriptedBroker {
     KafkaServer(
             CodecRegistry registry,
             PipelineConfig pipeline,
+            ServiceConfig service,
             ListenerConfig listener,
             Supplier<ServerAuthenticator> authenticators,
             Map<Integer, Versions> versions,
             VersionCap cap)
             throws IOException {
-        this.dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-server"));
+        this.dispatcher = new Dispatcher(registry, pipeline, service, Threads.named("kafka-server"));
         this.exchanges = new Exchanges(dispatcher);
         OfferedVersions offered =
                 new OfferedVersions(dispatcher, authenticators.get().apis(), Fallback.NONE, versions, cap);
@@ -72,6 +75,26 @@ public final class KafkaServer implements ScriptedBroker {
     /** Returns a builder for a server; {@link KafkaServerBuilder#start} starts it. */
     public static KafkaServerBuilder builder() {
         return new KafkaServerBuilder();
+    }
+
+    /**
+     * Returns a builder with the defaults for a production service, whose handlers are {@link
+     * dev.wirecord.net.filter.Filter#serve} filters. It differs from {@link #builder} in these options, which can all be changed:
+     *
+     * <ul>
+     *   <li>{@code concurrentHandlers(true)} and {@code maxInFlightRequests(256)}. Responses keep the order of their requests,
+     *       so a slow call delays those behind it.
+     *   <li>A {@code filterTimeout} of 10 seconds, a third of the client's request timeout. A stuck call gets
+     *       REQUEST_TIMED_OUT, and its handler is not cancelled.
+     *   <li>{@code history(false)}, {@code customApiLimits(true)} and {@code maxConnections(1000)}.
+     *   <li>A {@code maxRequestBytes} of 4 MiB, and a {@code maxTotalInFlightBytes} of a sixteenth of the maximum heap.
+     * </ul>
+     *
+     * <p>A service also fails an {@linkplain KafkaServerBuilder#maxRequestBytes oversized request} alone, and tells its clients
+     * which calls a {@linkplain #closeGracefully graceful close} has not handled.
+     */
+    public static KafkaServerBuilder service() {
+        return KafkaServerBuilder.service();
     }
 
     @Override
@@ -104,7 +127,9 @@ public final class KafkaServer implements ScriptedBroker {
      * request is not handled, and its client sees the connection close. Do not call this from a handler, which it would wait
      * for.
      *
-     * <p>A client that keeps sending is served for half of the timeout.
+     * <p>A {@linkplain #service service} finishes only the calls that have started. A {@link KafkaConnection} fails all others
+     * with {@link RequestNotHandledException}, so they are safe to repeat. A server from {@link #builder} serves a client that
+     * keeps sending for half of the timeout.
      *
      * @return false if responses were still due at the timeout, or the thread was interrupted
      * @throws IllegalArgumentException if the timeout is negative

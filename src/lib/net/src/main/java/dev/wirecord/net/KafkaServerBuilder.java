@@ -6,6 +6,7 @@ import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
+import dev.wirecord.net.internal.dispatch.ServiceConfig;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.VersionRestrictions;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
@@ -24,7 +25,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and starts a {@link KafkaServer}.
+ * Configures and starts a {@link KafkaServer}. The defaults below are those of {@link KafkaServer#builder}; {@link
+ * KafkaServer#service} lists the ones that it changes.
  *
  * <pre>{@code
  * KafkaServer server = KafkaServer.builder()
@@ -46,12 +48,26 @@ public final class KafkaServerBuilder {
     private ConnectionLimits limits = ConnectionLimits.DEFAULT.withIdleTimeout(Duration.ofMinutes(10));
     private @Nullable CodecRegistry registry;
     private PipelineConfig pipeline = PipelineConfig.DEFAULT;
+    private ServiceConfig service = ServiceConfig.NONE;
     private @Nullable SaslUsers users;
     private Duration sessionLifetime = Duration.ZERO;
     private final Map<Class<?>, Versions> versions = new LinkedHashMap<>();
     private ReleaseCap release = ReleaseCap.DEFAULT;
 
     KafkaServerBuilder() {}
+
+    static KafkaServerBuilder service() {
+        KafkaServerBuilder builder = new KafkaServerBuilder();
+        // While it is decoded and its response is encoded, a request takes several times its size.
+        builder.service = new ServiceConfig(true, Runtime.getRuntime().maxMemory() / 16);
+        return builder.concurrentHandlers(true)
+                .maxInFlightRequests(256)
+                .filterTimeout(Duration.ofSeconds(10))
+                .history(false)
+                .customApiLimits(true)
+                .maxConnections(1000)
+                .maxRequestBytes(4 << 20);
+    }
 
     /** Sets the bind address; port 0 selects a free port. The default is a free port of the loopback interface. */
     public KafkaServerBuilder address(InetSocketAddress newAddress) {
@@ -114,6 +130,9 @@ public final class KafkaServerBuilder {
     /**
      * Sets the maximum size of a request; 100 MiB by default. A larger request closes its connection.
      *
+     * <p>A {@linkplain KafkaServer#service service} instead discards the request of a custom API and responds with
+     * MESSAGE_TOO_LARGE, if the response has an error field at its top level.
+     *
      * @throws IllegalArgumentException if the size is negative
      */
     public KafkaServerBuilder maxRequestBytes(int bytes) {
@@ -139,6 +158,21 @@ public final class KafkaServerBuilder {
      */
     public KafkaServerBuilder maxInFlightRequests(int count) {
         limits = limits.withMaxInFlightRequests(count);
+        return this;
+    }
+
+    /**
+     * Limits the size of the in-flight requests and unsent responses of all connections together; unlimited by default. A request
+     * is not read until it fits, and one above the whole limit is handled alone. Each connection has another 32 KiB of its own,
+     * so that small calls do not wait for large ones of other clients.
+     *
+     * <p>While a request waits, a client that takes more than 10 seconds to send a request or read a response is disconnected,
+     * if it holds a part of this memory.
+     *
+     * @throws IllegalArgumentException if the size is not positive
+     */
+    public KafkaServerBuilder maxTotalInFlightBytes(long bytes) {
+        service = service.withMaxTotalInFlightBytes(bytes);
         return this;
     }
 
@@ -262,6 +296,7 @@ public final class KafkaServerBuilder {
             return new KafkaServer(
                     codecs,
                     pipeline,
+                    service,
                     new ListenerConfig(address, advertisedHost, advertisedPort, tls, wantsCertificates, limits),
                     () -> new ServerAuthenticator(serverUsers, lifetime),
                     VersionRestrictions.resolve(versions, codecs),

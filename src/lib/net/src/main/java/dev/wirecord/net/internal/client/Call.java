@@ -18,6 +18,7 @@ final class Call<R> {
     private final CompletableFuture<R> response = new Response();
     private long sentAt;
     private long timeoutStart;
+    private boolean isWritten;
 
     private final class Response extends CompletableFuture<R> {
 
@@ -62,6 +63,15 @@ final class Call<R> {
     void start(TimeoutClock clock) {
         sentAt = System.nanoTime();
         timeoutStart = clock.at(sentAt);
+    }
+
+    /** Notes that the request is about to be written. The lock of its connection guards this. */
+    void markWritten() {
+        isWritten = true;
+    }
+
+    boolean isWritten() {
+        return isWritten;
     }
 
     void complete(ByteBuffer frame) {

@@ -30,11 +30,16 @@ final class ConnectionErrors {
         return usesTls && !hasResponse;
     }
 
-    /** Returns the failure for a connection that the broker closed between responses. */
-    IOException endOfStream() {
+    /**
+     * Returns the failure for a connection that the broker closed between responses.
+     *
+     * @param mayLackAuthentication whether a client without SASL awaits its first response other than ApiVersions
+     */
+    IOException endOfStream(boolean mayLackAuthentication) {
         if (hasResponse) {
-            return lost(new EOFException(
-                    "the broker closed it (missing authentication, an invalid request or an idle timeout)"));
+            // A shutdown, a rejected request and an idle timeout all look the same.
+            return lost(new EOFException("the broker closed it"
+                    + (mayLackAuthentication ? " at the first request (does the listener require SASL?)" : "")));
         }
         if (usesTls) {
             return lost(closedAfterTlsHandshake());

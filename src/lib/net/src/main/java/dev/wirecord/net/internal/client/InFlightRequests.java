@@ -1,9 +1,10 @@
 package dev.wirecord.net.internal.client;
 
-import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.transport.CloseNotice;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
 import dev.wirecord.net.internal.transport.FrameInput;
@@ -53,6 +54,7 @@ public final class InFlightRequests {
         int awaitCapacity(UnconfirmedRequests unconfirmed, TimeoutClock clock) throws IOException, InterruptedException;
     }
 
+    private final ClientConfig config;
     private final Endpoint broker;
     private final Transport transport;
     private final OutputStream out;
@@ -71,31 +73,42 @@ public final class InFlightRequests {
     /** After a request without a response, the send buffer is never known to be empty. */
     private boolean hasSentAcksZero;
 
+    /** Whether requests that were never written fail as not handled, and not with the connection's own failure. */
+    private boolean reportsUnsent;
+
+    /** The failure of later requests, once the connection is closed. */
     private @Nullable IOException failure;
+
     private volatile @Nullable WriteGate gate;
 
     /** Only maintained while there is a gate. */
     private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests();
 
-    private InFlightRequests(Endpoint broker, Transport transport, boolean usesTls) throws IOException {
-        this.broker = broker;
+    private InFlightRequests(ClientConfig config, Transport transport) throws IOException {
+        this.config = config;
+        this.broker = config.broker();
         this.transport = transport;
-        this.errors = new ConnectionErrors(broker, usesTls);
+        this.errors = new ConnectionErrors(broker, config.tls() != null);
         this.out = new BufferedOutputStream(transport.out(), WRITE_BUFFER_BYTES);
     }
 
     /** Starts the writer and reader threads. */
-    public static InFlightRequests start(Endpoint broker, Transport transport, boolean usesTls, CodecRegistry registry)
-            throws IOException {
-        InFlightRequests inFlight = new InFlightRequests(broker, transport, usesTls);
+    static InFlightRequests start(ClientConfig config, Transport transport) throws IOException {
+        InFlightRequests inFlight = new InFlightRequests(config, transport);
         inFlight.startThread("writer", inFlight::writeRequests);
-        inFlight.startThread("reader", () -> inFlight.readResponses(new ThrottleTimes(registry)));
+        inFlight.startThread("reader", () -> inFlight.readResponses(new ThrottleTimes(config.registry())));
         return inFlight;
     }
 
-    /** Starts to enforce the request timeout. The handshake before it has its own deadline. */
-    public void startTimer(Duration timeout) {
-        startThread("timer", () -> enforceTimeout(timeout));
+    /** Starts to enforce the request timeout, and to report unsent requests. The handshake has its own deadline and failures. */
+    void endHandshake() {
+        synchronized (this) {
+            reportsUnsent = config.reconnects();
+            if (reportsUnsent && failure != null) {
+                failure = config.notHandled(failure);
+            }
+        }
+        startThread("timer", () -> enforceTimeout(config.requestTimeout()));
     }
 
     void setGate(@Nullable WriteGate newGate) {
@@ -119,6 +132,8 @@ public final class InFlightRequests {
     private void run(Work work) {
         try {
             work.run();
+        } catch (CloseNotice.ReceivedException e) {
+            end(errors.lost(e), /* isGraceful= */ true);
         } catch (Throwable e) { // after an Error, too, the pending calls must fail
             end(errors.lost(e));
         }
@@ -198,6 +213,7 @@ public final class InFlightRequests {
 
     /** Writes each frame in one call, so that frames from several threads do not interleave. */
     private void write(List<Exchange> exchanges) throws IOException {
+        markWritten(exchanges);
         if (gate != null) {
             unconfirmed.add(exchanges);
         }
@@ -214,6 +230,19 @@ public final class InFlightRequests {
         for (Exchange exchange : exchanges) {
             if (!exchange.expectsResponse()) {
                 remove(exchange).ifPresent(Call::completeWithoutResponse);
+            }
+        }
+    }
+
+    /** Throws if the connection is closed, because its unwritten requests may have been reported as not handled. */
+    private synchronized void markWritten(List<Exchange> exchanges) throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+        for (Exchange exchange : exchanges) {
+            Call<?> call = pending.get(exchange);
+            if (call != null) {
+                call.markWritten();
             }
         }
     }
@@ -241,11 +270,13 @@ public final class InFlightRequests {
 
     private void readResponses(ThrottleTimes throttleTimes) throws IOException {
         FrameInput frames = FrameInput.responses(transport.in());
+        boolean mayBeUnauthenticated = config.sasl() == null;
         while (frames.next(LIMITS)) {
             errors.responseReceived();
             ByteBuffer frame = frames.whole();
             Exchange exchange = conversation.response(frame);
             conversation.answer(exchange, frame);
+            mayBeUnauthenticated &= exchange.id().apiKey() == ApiKeys.API_VERSIONS;
             int throttleMs = throttleTimes.millis(exchange.id(), frame);
             if (throttleMs > 0) {
                 clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
@@ -255,7 +286,7 @@ public final class InFlightRequests {
             }
             remove(exchange).ifPresent(call -> call.complete(frame));
         }
-        end(errors.endOfStream());
+        end(errors.endOfStream(mayBeUnauthenticated && oldest().isPresent()));
     }
 
     /** Removes a pending call. Returns empty if the connection was closed meanwhile. */
@@ -286,14 +317,27 @@ public final class InFlightRequests {
     }
 
     /** Closes the socket and fails all pending calls. Only the first cause counts. */
-    public void end(IOException cause) {
-        List<Call<?>> left;
+    private void end(IOException cause) {
+        end(cause, /* isGraceful= */ false);
+    }
+
+    /**
+     * Ends the connection.
+     *
+     * @param isGraceful whether the server has promised that it did not handle the requests that await responses
+     */
+    private void end(IOException cause, boolean isGraceful) {
+        Map<Call<?>, IOException> failed = new LinkedHashMap<>();
         synchronized (this) {
             if (failure != null) {
                 return;
             }
-            failure = cause;
-            left = List.copyOf(pending.values());
+            IOException unhandled = isGraceful || reportsUnsent ? config.notHandled(cause) : cause;
+            failure = unhandled;
+            pending.forEach((exchange, call) -> {
+                boolean mayBeHandled = call.isWritten() && !(isGraceful && exchange.expectsResponse());
+                failed.put(call, mayBeHandled ? cause : unhandled);
+            });
             pending.clear();
             unsent.clear();
             notifyAll();
@@ -301,12 +345,16 @@ public final class InFlightRequests {
         ended.countDown();
         transport.close();
         unconfirmed.close();
-        left.forEach(call -> call.fail(cause));
+        failed.forEach(Call::fail);
+    }
+
+    static IOException closedByClient(ClientConfig config) {
+        return new IOException("The connection to " + config.broker() + " was closed by the client.");
     }
 
     /** Closes the connection and joins its threads, with a timeout because they run user callbacks. */
     public void close() {
-        end(new IOException("The connection to " + broker + " was closed by the client."));
+        end(closedByClient(config));
         try {
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {

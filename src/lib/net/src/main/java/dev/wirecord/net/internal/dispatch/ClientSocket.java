@@ -15,10 +15,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
@@ -36,6 +38,7 @@ public final class ClientSocket {
     private final Dispatcher dispatcher;
     private final ClientSession session;
     private final Conversation conversation;
+    private final MemoryBudget.Account memory;
     private final ResponseQueue queue;
     private final Responder responder;
     private final Thread reader = Thread.currentThread();
@@ -69,10 +72,12 @@ public final class ClientSocket {
         this.session = new ClientSession(
                 transport.remoteAddress(), brokerId, transport.handshake(), transport.activity()::setBusy);
         this.conversation = new Conversation(transport.peer().toString(), broker, InstantSource.system());
+        this.memory = dispatcher.memory().open(transport::abort);
         this.queue = new ResponseQueue(
                 limits.maxInFlightRequests(),
-                dispatcher.filters().isPresent() ? FilterStage.MAX_FORWARDED_REQUESTS : Integer.MAX_VALUE);
-        this.responder = new Responder(transport, conversation, queue, dispatcher, this::shutdown);
+                dispatcher.filters().isPresent() ? FilterStage.MAX_FORWARDED_REQUESTS : Integer.MAX_VALUE,
+                memory);
+        this.responder = new Responder(transport, conversation, queue, dispatcher, memory.writing, this::shutdown);
         responder.adoptCurrentThread();
         transport.onClose(this::stop);
     }
@@ -93,6 +98,10 @@ public final class ClientSocket {
      */
     public void serve(Handler pipeline, Runnable onEndOfInput) throws IOException {
         dispatcher.connections().add(this);
+        if (dispatcher.isService() && dispatcher.connections().isFinishing()) {
+            // The graceful close may have ended without seeing this connection.
+            queue.rejectCalls();
+        }
         try {
             readRequests(pipeline, onEndOfInput);
         } catch (SocketException e) {
@@ -126,28 +135,67 @@ public final class ClientSocket {
             if (!queue.awaitCapacity()) {
                 return;
             }
-            checkSize(frames.size(), pipeline);
-            dispatch(frames, pipeline);
+            if (frames.size() > limits.maxRequestBytes()) {
+                rejectOversized(frames, pipeline);
+            } else if (frames.size() > RequestSizes.MAX_UNAUTHENTICATED_BYTES && pipeline.awaitsAuthentication()) {
+                throw new ProtocolException(RequestSizes.tooLargeBeforeAuthentication(frames.size()));
+            } else if (reserve(frames.size())) {
+                dispatch(frames, pipeline);
+            } else {
+                return;
+            }
         }
     }
 
-    private void checkSize(int size, Handler pipeline) throws ProtocolException {
-        if (size > limits.maxRequestBytes()) {
-            throw new ProtocolException(
-                    "a request of " + size + " bytes exceeds maxRequestBytes of " + limits.maxRequestBytes());
+    private boolean reserve(int size) {
+        // The client is not idle while it waits for the memory of others.
+        session.setBusy(true);
+        try {
+            return memory.reserve((long) size + ResponseQueue.REQUEST_OVERHEAD_BYTES);
+        } finally {
+            session.setBusy(false);
         }
-        if (size > RequestSizes.MAX_UNAUTHENTICATED_BYTES && pipeline.awaitsAuthentication()) {
-            throw new ProtocolException(RequestSizes.tooLargeBeforeAuthentication(size));
+    }
+
+    /** Fails a request alone if this is a service and a response can carry the error, and otherwise ends the connection. */
+    private void rejectOversized(FrameInput frames, Handler pipeline) throws IOException {
+        String reason =
+                "a request of " + frames.size() + " bytes exceeds maxRequestBytes of " + limits.maxRequestBytes();
+        if (!dispatcher.isService() || pipeline.awaitsAuthentication()) {
+            throw new ProtocolException(reason);
         }
+        PipelineRequest request = newRequest(frames.head());
+        PipelineResponse response = dispatcher
+                .responses()
+                .tooLarge(request, "Rejected " + request + " from " + transport.peer() + ": " + reason)
+                .orElseThrow(() -> new ProtocolException(reason));
+        frames.skip();
+        // It stays out of the exchange log, whose listeners could not decode it.
+        if (queue.add(request)) {
+            responder.respond(request, response.now());
+        } else {
+            conversation.abandon(request.exchange());
+        }
+    }
+
+    private PipelineRequest newRequest(ByteBuffer frame) {
+        return new PipelineRequest(
+                conversation.request(frame), session, dispatcher.responses().frames());
     }
 
     private void dispatch(FrameInput frames, Handler pipeline) throws IOException {
-        PipelineRequest request = new PipelineRequest(
-                conversation.request(frames.whole()),
-                session,
-                dispatcher.responses().frames());
-        readerMayHoldAcksZero = !request.exchange().expectsResponse() || frames.hasBuffered();
-        if (!queue.add(request)) {
+        PipelineRequest request;
+        boolean isAccepted;
+        try {
+            memory.reading.begin();
+            request = newRequest(frames.whole());
+            readerMayHoldAcksZero = !request.exchange().expectsResponse() || frames.hasBuffered();
+            isAccepted = queue.add(request);
+        } finally {
+            memory.reading.end();
+            memory.endReservation();
+        }
+        if (!isAccepted) {
             conversation.abandon(request.exchange());
             dispatcher.log().add(request.exchange());
             dispatcher.finish(request);
@@ -234,6 +282,7 @@ public final class ClientSocket {
     private void stop() {
         queue.rejectRequests();
         queue.discardResponses();
+        memory.close();
         session.close();
     }
 
@@ -250,20 +299,34 @@ public final class ClientSocket {
     /**
      * Takes one step of a graceful close, and returns true once all responses are sent and the output is closed.
      *
-     * @param readsBacklog whether the requests that wait in the socket are still handled
+     * @param readsBacklog whether the requests that wait in the socket are still handled. A service never handles them,
+     *     because its clients learn that they can repeat them
      */
     boolean finishCalls(boolean readsBacklog) {
         isFinishing = true;
-        if (readsBacklog) {
+        if (readsBacklog && !dispatcher.isService()) {
             rejectCallsIfCaughtUp();
         } else {
             queue.rejectCalls();
         }
-        boolean isFinished = queue.discardIfFinished();
-        if (isFinished) {
+        if (queue.discardIfFinished()) {
+            endOutput();
+        }
+        return queue.isDiscarding();
+    }
+
+    private void endOutput() {
+        if (!dispatcher.isService()) {
+            transport.shutdownOutput();
+            return;
+        }
+        try {
+            // A client that does not read must not block the closing thread.
+            dispatcher.threads().execute(responder::sendCloseNotice);
+        } catch (RejectedExecutionException e) {
+            // Another thread has closed the server meanwhile.
             transport.shutdownOutput();
         }
-        return isFinished;
     }
 
     private void rejectCallsIfCaughtUp() {

@@ -28,6 +28,8 @@ public final class Dispatcher {
     private final ExchangeLog log;
     private final Optional<FilterChain> filters;
     private final MetricsReporter metrics;
+    private final boolean isService;
+    private final MemoryBudget memory;
     private final OpenConnections connections = new OpenConnections();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicLong undecoded = new AtomicLong();
@@ -38,12 +40,27 @@ public final class Dispatcher {
      * @param threads serves the connections; {@link #close} shuts it down
      */
     public Dispatcher(CodecRegistry registry, PipelineConfig config, ExecutorService threads) {
+        this(registry, config, ServiceConfig.NONE, threads);
+    }
+
+    /** Creates the dispatcher of a server. */
+    public Dispatcher(CodecRegistry registry, PipelineConfig config, ServiceConfig service, ExecutorService threads) {
         this.registry = registry;
         this.threads = threads;
         this.responses = new ResponseFactory(registry);
         this.log = new ExchangeLog(config.keepsHistory());
         this.filters = config.chain(registry);
         this.metrics = new MetricsReporter(config.metrics());
+        this.isService = service.isService();
+        this.memory = new MemoryBudget(service.maxTotalInFlightBytes(), MemoryBudget.STALL_TIMEOUT);
+    }
+
+    boolean isService() {
+        return isService;
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     public Optional<FilterChain> filters() {

@@ -31,7 +31,7 @@ final class MetricsReporter {
         RequestMetrics metrics = new RequestMetrics(
                 request.id().apiKey(),
                 request.id().apiVersion(),
-                request.exchange().frame().remaining(),
+                request.size(),
                 responseBytes,
                 Duration.ofNanos(System.nanoTime() - request.startNanos()),
                 request.failure().orElse(outcome));

@@ -14,9 +14,14 @@ public final class OpenConnections {
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Set<ClientSocket> sockets = ConcurrentHashMap.newKeySet();
+    private volatile boolean isFinishing;
 
     void add(ClientSocket socket) {
         sockets.add(socket);
+    }
+
+    boolean isFinishing() {
+        return isFinishing;
     }
 
     void remove(ClientSocket socket) {
@@ -24,7 +29,7 @@ public final class OpenConnections {
     }
 
     /**
-     * Ends each connection once the requests that have arrived on it have their responses.
+     * Ends each connection once the requests that have arrived on it have their responses, or for a service those in flight.
      *
      * @param stopAccepting closes the ports
      * @return false if responses were still due at the timeout, or the thread was interrupted
@@ -37,6 +42,7 @@ public final class OpenConnections {
         long start = System.nanoTime();
         long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
         stopAccepting.run();
+        isFinishing = true;
         long lastBusy = start;
         while (true) {
             long now = System.nanoTime();

@@ -78,6 +78,12 @@ public final class PipelineRequest {
         return exchange.id();
     }
 
+    /** Returns the size of the frame with its size prefix, of which an oversized request has only the start. */
+    int size() {
+        ByteBuffer frame = exchange.frame();
+        return Integer.BYTES + frame.getInt(frame.position());
+    }
+
     public ClientSession session() {
         return session;
     }

@@ -7,6 +7,7 @@ import static dev.wirecord.net.filter.RequestMetrics.Outcome.RESPONDED;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.net.internal.transport.CloseNotice;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +21,7 @@ final class Responder {
     private final Conversation conversation;
     private final ResponseQueue queue;
     private final Dispatcher dispatcher;
+    private final MemoryBudget.Transfer writing;
     private final Runnable shutdown;
 
     /** The connection's own threads. Any other, such as a user's scheduler, must not block on a slow client. */
@@ -35,11 +37,13 @@ final class Responder {
             Conversation conversation,
             ResponseQueue queue,
             Dispatcher dispatcher,
+            MemoryBudget.Transfer writing,
             Runnable shutdown) {
         this.transport = transport;
         this.conversation = conversation;
         this.queue = queue;
         this.dispatcher = dispatcher;
+        this.writing = writing;
         this.shutdown = shutdown;
     }
 
@@ -96,6 +100,7 @@ final class Responder {
             PipelineRequest request = ready.request();
             try {
                 PipelineResponse response = encode(request, ready.response());
+                writing.begin();
                 write(request.exchange(), response);
                 if (response.size() > 0) {
                     dispatcher.metrics().report(request, response.size(), RESPONDED);
@@ -110,9 +115,21 @@ final class Responder {
             } catch (RuntimeException | Error e) {
                 transport.abort(e);
             } finally {
+                writing.end();
                 dispatcher.finish(request);
                 queue.remove(ready);
             }
+        }
+    }
+
+    /** Sends the {@link CloseNotice} after the last response, and half-closes the connection. It can block. */
+    void sendCloseNotice() {
+        try {
+            transport.write(CloseNotice.bytes());
+        } catch (IOException e) {
+            transport.logFailure(e);
+        } finally {
+            transport.shutdownOutput();
         }
     }
 

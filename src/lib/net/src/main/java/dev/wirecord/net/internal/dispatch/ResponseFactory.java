@@ -4,7 +4,11 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.frame.ResponseHeader;
@@ -14,10 +18,13 @@ import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.limits.ThrottledLog;
+import dev.wirecord.schema.MessageSchema;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -26,10 +33,12 @@ public final class ResponseFactory {
     private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
 
     private final ThrottledLog log = new ThrottledLog(ResponseFactory.class, Duration.ofMinutes(1));
+    private final CodecRegistry registry;
     private final Frames frames;
     private final ErrorResponses errors;
 
     ResponseFactory(CodecRegistry registry) {
+        this.registry = registry;
         this.frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
         this.errors = new ErrorResponses(registry);
     }
@@ -95,6 +104,35 @@ public final class ResponseFactory {
         } catch (KafkaCodecException e) {
             // The bytes after the rejected value are malformed.
             return PipelineResponse.close();
+        }
+    }
+
+    /**
+     * Responds with MESSAGE_TOO_LARGE to a request whose body was discarded, and logs a message.
+     *
+     * @return empty unless the API is a custom one whose response has an error field at its top level
+     */
+    Optional<PipelineResponse> tooLarge(PipelineRequest request, String message) {
+        RequestId id = request.id();
+        if (!Catalog.customApis(registry).contains(id.apiKey())) {
+            return Optional.empty();
+        }
+        try {
+            // Error responses are derived from a request, so one with default values stands in.
+            MessageSchema schema = registry.request(id.apiKey()).schema();
+            byte[] body =
+                    ValueWriter.write(schema, id.apiVersion(), new FieldValues(Map.of(), Collections.emptySortedMap()));
+            Optional<ByteBuffer> response = errors.createFrame(
+                    ByteBuffer.wrap(FrameBytes.of(schema, id.apiVersion(), id.correlationId(), null, body)),
+                    KafkaError.MESSAGE_TOO_LARGE);
+            if (response.isPresent()) {
+                log.log(Level.WARNING, "too large " + id.apiKey(), () -> message, null);
+                request.markFailed(Outcome.FAILED);
+            }
+            return response.map(PipelineResponse.Frame::new);
+        } catch (KafkaCodecException e) {
+            // Such as an unknown version.
+            return Optional.empty();
         }
     }
 

@@ -18,11 +18,15 @@ final class ResponseQueue {
             Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
     private static final long MAX_RESPONSE_BYTES = 4L << 20;
 
+    /** An estimate of the objects that track one request. */
+    static final int REQUEST_OVERHEAD_BYTES = 1 << 10;
+
     /** A response whose turn has come. */
     record Ready(PipelineRequest request, PipelineResponse response) {}
 
     private final int maxInFlight;
     private final int maxForwarded;
+    private final MemoryBudget.Account memory;
 
     /** Requests with acks=0 are not in here, because no later response waits for them. */
     private final Map<PipelineRequest, Optional<PipelineResponse>> due = new LinkedHashMap<>();
@@ -43,9 +47,10 @@ final class ResponseQueue {
      *
      * @param maxForwarded limits the in-flight requests other than those of concurrent handlers
      */
-    ResponseQueue(int maxInFlight, int maxForwarded) {
+    ResponseQueue(int maxInFlight, int maxForwarded, MemoryBudget.Account memory) {
         this.maxInFlight = maxInFlight;
         this.maxForwarded = maxForwarded;
+        this.memory = memory;
     }
 
     /** Waits until another request may be handled, and returns false if none ever will be. */
@@ -82,6 +87,7 @@ final class ResponseQueue {
         if (request.exchange().expectsResponse()) {
             due.put(request, Optional.empty());
         }
+        reportMemory();
         return true;
     }
 
@@ -105,6 +111,7 @@ final class ResponseQueue {
         }
         due.put(request, Optional.of(response));
         responseBytes += size(response);
+        reportMemory();
         if (hasSender || oldestIfReady() == null) {
             return false;
         }
@@ -144,7 +151,12 @@ final class ResponseQueue {
         served -= request.isServedConcurrently() ? 1 : 0;
         requestBytes -= request.exchange().frame().remaining();
         released++;
+        reportMemory();
         notifyAll();
+    }
+
+    private void reportMemory() {
+        memory.setQueued(requestBytes + responseBytes + (long) inFlight * REQUEST_OVERHEAD_BYTES);
     }
 
     private static int size(PipelineResponse response) {
@@ -193,11 +205,16 @@ final class ResponseQueue {
         isFinishing = true;
     }
 
-    /** Stops handing out responses if {@link #rejectCalls} has left none to send, and returns whether it has stopped. */
+    /** Stops handing out responses if {@link #rejectCalls} has left none to send. Returns true for the one call that does so. */
     synchronized boolean discardIfFinished() {
-        if (isFinishing && due.isEmpty()) {
+        boolean isFinished = isFinishing && !isDiscarding && due.isEmpty();
+        if (isFinished) {
             discardResponses();
         }
+        return isFinished;
+    }
+
+    synchronized boolean isDiscarding() {
         return isDiscarding;
     }
 

@@ -59,7 +59,7 @@ public final class FrameInput {
     public boolean next(ReadLimits limits) throws IOException {
         if (!fill(Integer.BYTES)) {
             if (buffer.hasRemaining()) {
-                throw truncated();
+                throw !readsRequests && CloseNotice.matches(buffer) ? new CloseNotice.ReceivedException() : truncated();
             }
             return false;
         }
@@ -86,9 +86,10 @@ public final class FrameInput {
         return size;
     }
 
-    /** Returns the size prefix and the correlation id of a response, without consuming them. */
+    /** Returns the current frame from its size prefix to its correlation id, without consuming that. */
     public ByteBuffer head() throws IOException {
-        int length = Math.min(size, Integer.BYTES);
+        // A request has its API key and version first.
+        int length = Math.min(size, (readsRequests ? 2 * Short.BYTES : 0) + Integer.BYTES);
         if (!fill(length)) {
             throw truncated();
         }
@@ -110,6 +111,14 @@ public final class FrameInput {
             filled += read(frame, filled, frame.length - filled);
         }
         return ByteBuffer.wrap(frame).putInt(0, size);
+    }
+
+    /** Discards the current frame. */
+    public void skip() throws IOException {
+        byte[] discarded = new byte[FIRST_ALLOCATION];
+        for (int left = size; left > 0; ) {
+            left -= read(discarded, 0, Math.min(left, discarded.length));
+        }
     }
 
     /**

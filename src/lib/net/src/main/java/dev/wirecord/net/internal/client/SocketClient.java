@@ -1,0 +1,122 @@
+package dev.wirecord.net.internal.client;
+
+import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.NegotiatedVersions;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.transport.Deadline;
+import dev.wirecord.net.internal.transport.Dialer;
+import dev.wirecord.net.internal.transport.Transport;
+import dev.wirecord.net.sasl.SaslLogin;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** A client on one socket, with the versions that were negotiated on it. */
+final class SocketClient implements Client {
+
+    private final InFlightRequests inFlight;
+    private final CodecRegistry registry;
+    private final List<ApiVersionRange> brokerVersions;
+    private final NegotiatedVersions versions;
+    private final RequestSender sender;
+
+    private SocketClient(InFlightRequests inFlight, ClientConfig config, List<ApiVersionRange> brokerVersions) {
+        this.inFlight = inFlight;
+        this.registry = config.registry();
+        this.brokerVersions = brokerVersions;
+        this.versions = registry.negotiate(brokerVersions);
+        this.sender = new RequestSender(inFlight, registry, config.clientId());
+    }
+
+    /** Connects, negotiates versions and authenticates, within the connect timeout. */
+    static SocketClient connect(ClientConfig config) throws IOException {
+        Deadline deadline = Deadline.in(config.connectTimeout());
+        return Dialer.dial(
+                config.broker(),
+                config.tls(),
+                deadline,
+                (transport, attempt) -> handshake(config, transport, attempt, deadline));
+    }
+
+    private static SocketClient handshake(ClientConfig config, Transport transport, Deadline attempt, Deadline overall)
+            throws IOException {
+        InFlightRequests inFlight = InFlightRequests.start(config, transport);
+        try {
+            String clientId = config.clientId();
+            List<ApiVersionRange> given = config.versions();
+            List<ApiVersionRange> brokerVersions = given == null
+                    ? ClientHandshake.initial(inFlight, clientId, attempt).fetchVersions()
+                    : given;
+            SaslLogin sasl = config.sasl();
+            if (sasl != null) {
+                // An address that has responded to ApiVersions works, so it gets all the remaining time.
+                Deadline deadline = given == null ? overall : attempt;
+                new Reauthenticator(
+                                inFlight,
+                                sasl,
+                                brokerVersions,
+                                clientId,
+                                config.connectTimeout(),
+                                config.requestTimeout())
+                        .authenticate(ClientHandshake.initial(inFlight, clientId, deadline));
+            }
+            inFlight.endHandshake();
+            return new SocketClient(inFlight, config, brokerVersions);
+        } catch (Throwable e) {
+            inFlight.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public <R> CompletableFuture<R> send(Object request, Class<R> response) {
+        try {
+            int version = versionFor(request);
+            requireResponse(request, response);
+            return sender.call(request, response, version);
+        } catch (KafkaCodecException | IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    int versionFor(Object request) {
+        return versions.bestFor(request);
+    }
+
+    private void requireResponse(Object request, Class<?> response) {
+        MessageCodec<?> known =
+                registry.response(registry.codec(request.getClass()).apiKey());
+        if (!response.isAssignableFrom(known.recordType())) {
+            throw new IllegalArgumentException(
+                    "The response to " + request.getClass().getName() + " is a "
+                            + known.recordType().getName() + ", not a " + response.getName());
+        }
+    }
+
+    @Override
+    public CompletableFuture<ByteBuffer> sendFrame(ByteBuffer request) {
+        try {
+            return sender.call(request);
+        } catch (KafkaCodecException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public List<ApiVersionRange> versions() {
+        return brokerVersions;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return inFlight.isOpen();
+    }
+
+    @Override
+    public void close() {
+        inFlight.close();
+    }
+}
