@@ -129,7 +129,7 @@ final class ReconnectingClient implements Client {
     private void startTimer(Deferred<?> call) {
         CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>()
                 .orTimeout(config.requestTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        var unused = timer.whenComplete((done, error) -> {
+        CompletableFuture<?> unused = timer.whenComplete((done, error) -> {
             if (error instanceof TimeoutException) {
                 IOException failure = expire(call);
                 // The caller's callbacks must not block the JDK's only timer thread.
