@@ -50,7 +50,7 @@ final class AuthorizingFilter implements Filter {
                         .set(request.catalogBody(ShareFetchRequest.class), id -> !verdicts.keepsTopicId(id));
             }
             if (request.isKafkaApi(ApiKeys.PRODUCE)) {
-                entities.forEach(entity -> StepContext.noteError(context, request, verdicts.of(entity)));
+                entities.forEach(entity -> StepContext.notePartialFailure(context, verdicts.of(entity)));
             }
             return reject(request, rejection.get(), context, next);
         });

@@ -8,7 +8,6 @@ import dev.wirecord.kafka.ProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
 import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Chooses the response to a request whose filters have failed, by what clients do with it. They retry every request after a
@@ -51,10 +50,8 @@ final class FailureResponses {
      * Returns the response after a filter's exception. {@link FetchFailures} has those for fetches.
      *
      * @param isForwarded whether the broker may have handled the request
-     * @param onProduceError gets each error of a Produce response, other than UNKNOWN_SERVER_ERROR
      */
-    static Response afterException(
-            Request request, Throwable cause, boolean isForwarded, Consumer<KafkaError> onProduceError) {
+    static Response afterException(Request request, Throwable cause, boolean isForwarded) {
         if (request.isCustom()) {
             return request.error(KafkaError.UNKNOWN_SERVER_ERROR);
         }
@@ -63,17 +60,16 @@ final class FailureResponses {
         }
         boolean isUnsentProduce = request.apiKey() == ApiKeys.PRODUCE && !isForwarded;
         if (cause instanceof TopicLookupException && isUnsentProduce) {
-            onProduceError.accept(KafkaError.UNKNOWN_TOPIC_ID);
             return request.error(KafkaError.UNKNOWN_TOPIC_ID);
         }
         BatchFault fault = BatchFault.of(cause);
         return fault != null && isUnsentProduce && request.expectsResponse()
-                ? failBatch(request, fault, onProduceError)
+                ? failBatch(request, fault)
                 : request.error(KafkaError.UNKNOWN_SERVER_ERROR);
     }
 
     /** Fails the partitions that have the batch. The others were not written either, and get an error that is retried. */
-    private static Response failBatch(Request request, BatchFault fault, Consumer<KafkaError> onError) {
+    private static Response failBatch(Request request, BatchFault fault) {
         Request plain = request.with(Codecs.CATALOG);
         ProduceRequest produce = (ProduceRequest) plain.body();
         boolean isLocated = produce.topicData().stream()
@@ -81,7 +77,6 @@ final class FailureResponses {
                 .anyMatch(partition -> fault.isIn(partition.records()));
         if (!isLocated) {
             // An earlier filter has rebuilt the batch.
-            onError.accept(fault.produceError());
             return request.error(fault.produceError());
         }
         ProduceResponse response = new ProduceResponseBuilder()
@@ -90,7 +85,7 @@ final class FailureResponses {
                                 .name(topic.name())
                                 .topicId(topic.topicId())
                                 .partitionResponses(topic.partitionData().stream()
-                                        .map(partition -> result(partition, fault, onError))
+                                        .map(partition -> result(partition, fault))
                                         .toList())
                                 .build())
                         .toList())
@@ -99,9 +94,8 @@ final class FailureResponses {
     }
 
     private static ProduceResponse.PartitionProduceResponse result(
-            ProduceRequest.PartitionProduceData partition, BatchFault fault, Consumer<KafkaError> onError) {
+            ProduceRequest.PartitionProduceData partition, BatchFault fault) {
         KafkaError error = fault.isIn(partition.records()) ? fault.produceError() : KafkaError.REQUEST_TIMED_OUT;
-        onError.accept(error);
         return new ProduceResponse_PartitionProduceResponseBuilder()
                 .index(partition.index())
                 .errorCode(error.code())

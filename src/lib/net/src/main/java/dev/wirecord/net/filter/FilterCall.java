@@ -1,6 +1,5 @@
 package dev.wirecord.net.filter;
 
-import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
@@ -46,6 +45,9 @@ public final class FilterCall {
     private volatile boolean hasValidSession;
     private volatile int backoffMs;
 
+    /** Null unless the request is a Produce request that expects a response. */
+    private volatile ProduceOrder.@Nullable Ticket ticket;
+
     /** What the last filter got for the client's fetch. */
     private volatile FetchFailures.@Nullable Fetched fetched;
 
@@ -55,10 +57,9 @@ public final class FilterCall {
     // Guarded by this. No filter and no action of a stage runs under the monitor.
     private @Nullable Request request;
     private @Nullable Outcome outcome;
-    private boolean expectsRetry;
     private int upstreamCalls;
     private long spentNanos;
-    private long runningSince = startNanos;
+    private long runningSince;
 
     FilterCall(FilterConnection connection, Next upstream) {
         this.connection = connection;
@@ -115,9 +116,16 @@ public final class FilterCall {
         end(how, () -> result);
     }
 
+    void start(Request produce, ProduceOrder.Ticket admitted) {
+        ticket = admitted;
+        start(produce);
+    }
+
     void start(Request first) {
         synchronized (this) {
             request = first;
+            // Waiting for an earlier batch is not the filters' time.
+            runningSince = System.nanoTime();
         }
         if (!connection.watchdog().add(this)) {
             skipFilters(Response.disconnect(), Outcome.DISCONNECTED);
@@ -193,8 +201,7 @@ public final class FilterCall {
             backOff();
             return connection.fetchFailures().respond(failed, fetched, cause);
         }
-        Response result =
-                FailureResponses.afterException(failed, cause, isForwarded, error -> noteError(failed, error));
+        Response result = FailureResponses.afterException(failed, cause, isForwarded);
         if (result.isDisconnect() && failed.expectsResponse()) {
             backoffMs = DISCONNECT_BACKOFF_MS;
         }
@@ -343,25 +350,16 @@ public final class FilterCall {
                     () -> "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
                             + " from " + connection.remoteAddress(),
                     null);
-            noteError(expired, KafkaError.REQUEST_TIMED_OUT);
             return FailureResponses.afterTimeout(expired);
         });
         return timeoutNanos;
     }
 
-    /** Raises the connection's {@link RetryFence} if a producer retries an error that the chain is about to create. */
-    void noteError(Request failed, KafkaError error) {
-        // After MESSAGE_TOO_LARGE, the Java producer splits the batch.
-        if (!failed.isKafkaApi(ApiKeys.PRODUCE) || !(error.isRetriable() || error == KafkaError.MESSAGE_TOO_LARGE)) {
-            return;
-        }
-        Request first;
-        synchronized (this) {
-            first = expectsRetry ? null : request;
-            expectsRetry = true;
-        }
-        if (first != null && first.isKafkaApi(ApiKeys.PRODUCE) && first.expectsResponse()) {
-            connection.retryFence().raise(first);
+    /** Reports an error that a filter adds to the response of a Produce request whose other partitions it forwards. */
+    void notePartialFailure(KafkaError error) {
+        ProduceOrder.Ticket produce = ticket;
+        if (produce != null && error.isRetriable()) {
+            produce.failInPart();
         }
     }
 
@@ -416,8 +414,15 @@ public final class FilterCall {
 
     private void complete(Response result) {
         connection.watchdog().remove(this);
+        ProduceOrder.Ticket produce = ticket;
+        if (produce != null) {
+            produce.record(result, forwarded.isDone());
+        }
         response.complete(isLast ? result.thenDisconnect() : result);
         forwarded.complete(null);
         buffers.close();
+        if (produce != null) {
+            produce.release();
+        }
     }
 }

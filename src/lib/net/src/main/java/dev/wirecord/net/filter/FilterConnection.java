@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -36,7 +37,7 @@ public final class FilterConnection implements AutoCloseable {
     private final AtomicReferenceArray<@Nullable FilterState> states;
 
     private final FetchFailures fetchFailures = new FetchFailures();
-    private final RetryFence retryFence = new RetryFence();
+    private final ProduceOrder produceOrder = new ProduceOrder(System::nanoTime);
     private final UpstreamSession upstreamSession = new UpstreamSession();
 
     private final AtomicInteger ownRequests = new AtomicInteger();
@@ -122,7 +123,8 @@ public final class FilterConnection implements AutoCloseable {
     }
 
     /**
-     * Passes a client's request to the first filter, on the calling thread or the {@linkplain #setEventLoop event loop}.
+     * Passes a client's request to the first filter, on the calling thread or the {@linkplain #setEventLoop event loop}. A
+     * Produce request that must wait for the response to an earlier one starts on the thread that completes that response.
      *
      * @param frame exactly one frame with its size prefix. Its position does not change. Its bytes are not copied, and must
      *     stay valid until the call is {@linkplain FilterCall#released released} and its response has been written
@@ -177,12 +179,26 @@ public final class FilterConnection implements AutoCloseable {
             Frames frames = codecs.isLimited(exchange.id().apiKey()) ? codecs.headers() : codecs.frames();
             RequestHeader header = frames.decodeRequestHeader(frame.whole());
             Request request = new Request(codecs, header, frame, exchange.expectsResponse());
-            if (retryFence.admits(request)) {
-                call.start(request);
+            if (request.isKafkaApi(ApiKeys.PRODUCE) && request.expectsResponse()) {
+                admitInOrder(request, produceOrder.ticket(request), call);
             } else {
-                refuseRequests();
-                disconnect(call, "a Produce request would overtake one that the client has to retry");
+                call.start(request);
             }
+        }
+    }
+
+    private void admitInOrder(Request produce, ProduceOrder.Ticket ticket, FilterCall call) {
+        CompletionStage<Void> blocker = ticket.blocker();
+        if (blocker != null) {
+            // Closing the connection ends the earlier call, and so this wait.
+            var unused = blocker.thenRun(() -> admitInOrder(produce, ticket, call));
+        } else if (isClosing) {
+            call.skipFilters(Response.disconnect(), Outcome.DISCONNECTED);
+        } else if (ticket.admit()) {
+            call.start(produce, ticket);
+        } else {
+            refuseRequests();
+            disconnect(call, "a Produce request would overtake one that the client has to retry");
         }
     }
 
@@ -199,6 +215,8 @@ public final class FilterConnection implements AutoCloseable {
      */
     @Override
     public void close() {
+        // First, so that a request that waits for a cancelled call does not count as out of order.
+        refuseRequests();
         watchdog.close().forEach(FilterCall::cancel);
         client.close();
     }
@@ -234,10 +252,6 @@ public final class FilterConnection implements AutoCloseable {
 
     FetchFailures fetchFailures() {
         return fetchFailures;
-    }
-
-    RetryFence retryFence() {
-        return retryFence;
     }
 
     UpstreamSession upstreamSession() {

@@ -95,7 +95,6 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
         if (!isOwn && Fetches.isFetch(request) && !Fetches.isIncremental(request)) {
             call.backOff();
         }
-        call.noteError(request, error);
         return request.error(error);
     }
 

@@ -181,7 +181,7 @@ final class ProduceMapping {
         if (name != null && first.cause() != null) {
             first.log(request, name, partition);
         }
-        StepContext.noteError(context, request, first.error());
+        StepContext.notePartialFailure(context, first.error());
         results.fail(new TopicKey(topic.name(), topic.topicId()), partition, failures);
     }
 

@@ -58,11 +58,11 @@ final class StepContext implements FilterContext {
         step.call().backOff();
     }
 
-    /** Reports an error that a built-in filter is about to create, as {@link FilterCall#noteError} needs. */
-    static void noteError(FilterContext context, Request failed, KafkaError error) {
+    /** Reports an error that a built-in filter is about to create, as {@link FilterCall#notePartialFailure} needs. */
+    static void notePartialFailure(FilterContext context, KafkaError error) {
         // A filter that calls a built-in one may pass a context of its own.
         if (context instanceof StepContext own) {
-            own.call().noteError(failed, error);
+            own.call().notePartialFailure(error);
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No Produce request overtakes one with an error that the chain has created, and that a producer retries. */
+/** Also without idempotence, no batch overtakes one with a retriable error that does not come from the broker. */
 class ProduceRetryTest {
 
     private static final UUID KNOWN = new UUID(1, 1);
@@ -62,6 +63,13 @@ class ProduceRetryTest {
                 Named.of("a rejection", (request, context, next) -> context.reject(KafkaError.NOT_LEADER_OR_FOLLOWER)),
                 Named.of("a corrupt batch", corrupt),
                 Named.of(
+                        "a typed filter's response",
+                        Filter.of(
+                                ProduceRequest.class,
+                                (request, context, next) -> completedFuture(new ErrorResponses(CodecRegistry.load())
+                                        .create(request, 13, KafkaError.REQUEST_TIMED_OUT)
+                                        .orElseThrow()))),
+                Named.of(
                         "a failed lookup",
                         (request, context, next) ->
                                 context.topicNames(List.of(new UUID(3, 3))).thenCompose(names -> next.send(request))),
@@ -74,7 +82,7 @@ class ProduceRetryTest {
     @ParameterizedTest
     @MethodSource("retriableFailures")
     void anotherBatchAfterARetriableErrorClosesTheConnection(Filter failing) throws Exception {
-        List<Response> responses = pipeline(failing, produce(2, LATER, KNOWN), produce(3, HEALTHY, KNOWN));
+        List<Response> responses = pipeline(failing, produce(2, LATER, UNKNOWN), produce(3, HEALTHY, KNOWN));
 
         List<KafkaError> errors = ((ProduceResponse) responses.get(0).body())
                 .responses().stream()
@@ -117,7 +125,7 @@ class ProduceRetryTest {
         assertEquals(List.of(2), forwarded);
     }
 
-    /** Hands in a request that meets the filter, and the later ones before the broker has responded. */
+    /** Hands in a request that meets the filter, and the next one before the broker has responded. */
     private List<Response> pipeline(Filter failing, ByteBuffer... later) throws Exception {
         Filter first = (request, context, next) ->
                 request.correlationId() == 1 ? failing.filter(request, context, next) : next.send(request);
@@ -133,8 +141,8 @@ class ProduceRetryTest {
             for (ByteBuffer frame : later) {
                 await(calls.get(calls.size() - 1).forwarded());
                 calls.add(connection.handle(frame, broker));
+                gate.complete(true);
             }
-            gate.complete(true);
             List<Response> responses = new ArrayList<>();
             for (FilterCall call : calls) {
                 responses.add(await(call.response()));

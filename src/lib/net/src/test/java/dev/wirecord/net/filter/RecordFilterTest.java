@@ -258,8 +258,8 @@ class RecordFilterTest {
         forwarded.clear();
         assertEquals(List.of(Errors.NONE, Errors.MESSAGE_TOO_LARGE), errors(produce(13, topic(ORDERS, bomb, fits))));
         assertEquals(List.of("-1 [1]"), pieces());
-        produce(13, topic(ORDERS, batch(0, "tea")));
-        assertEquals(1, disconnects, "the Java producer splits the batch, and sends it again");
+        assertEquals(List.of(Errors.NONE), errors(produce(13, topic(ORDERS, batch(0, "tea")))));
+        assertEquals(0, disconnects, "a producer cannot retry the oversized record, and goes on with the next");
     }
 
     /** Returns the acks and the partitions of each forwarded request. */
