@@ -22,6 +22,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.support.Page;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -112,6 +113,16 @@ class ServedCallsTest extends SocketFixture {
         };
     }
 
+    private static FilterChain serviceChain(Filter handler) {
+        // tag::service[]
+        FilterChain chain = FilterChain.of(handler)
+                .withConcurrentHandlers(true)
+                .withCustomApiLimits(true)
+                .withTimeout(Duration.ofSeconds(10));
+        // end::service[]
+        return chain;
+    }
+
     private String withoutRelay(FilterChain chain) {
         InetSocketAddress address = listen(client -> client.pipeline()
                 .addLast(
@@ -185,7 +196,8 @@ class ServedCallsTest extends SocketFixture {
 
     @Test
     void withoutARelayOnlyTheServedApisAreAdvertised() throws Exception {
-        try (KafkaConnection client = KafkaConnection.open(withoutRelay(FilterChain.of(ECHO)))) {
+        Page.read("reference/netty.md").assertShowsExamplesOf(ServedCallsTest.class);
+        try (KafkaConnection client = KafkaConnection.open(withoutRelay(serviceChain(ECHO)))) {
             assertEquals(
                     List.of(ApiKeys.API_VERSIONS, API_KEY),
                     client.versions().stream().map(ApiVersionRange::apiKey).toList());
