@@ -239,17 +239,10 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
     }
 
     private static int writeWindowVersion1(Output out, int at, QuotaSettings.Window window) {
-        requireWindowRepresentable(window);
+        requireNonNull(window, "Window");
         at = out.putInt32(at, window.samples());
         at = out.putInt32(at, window.sampleMs());
         return at;
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireWindowRepresentable(QuotaSettings.Window window) {
-        requireNonNull(window, "Window");
     }
 
     @Override

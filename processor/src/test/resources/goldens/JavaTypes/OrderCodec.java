@@ -2,6 +2,8 @@ package org.example;
 
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.ScalarStructs;
+import dev.wirecord.codec.SealedCases;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
@@ -68,6 +70,9 @@ public final class OrderCodec extends MessageCodec<Order> {
      */
     public static final MessageCodec<Order> INSTANCE = new OrderCodec();
 
+    private static final SealedCases CASES_PAYMENT = SealedCases.of("Payment", Order.Payment.class,
+            Order.Card.class, Order.Cash.class);
+
     private OrderCodec() {
         super(
                 Order.class,
@@ -80,8 +85,7 @@ public final class OrderCodec extends MessageCodec<Order> {
         // With these resolved, the JIT inlines the constructors and accessors of the records.
         resolve(String.class, Order.Card.class, Order.Cash.class, TaggedFields.class,
                 Order.OrderId.class, UUID.class, Order.Status.class, Instant.class,
-                BigDecimal.class, DecimalStruct.class, Map.class, List.class, Optional.class,
-                PaymentStruct.class);
+                BigDecimal.class, Map.class, List.class, Optional.class, Order.Payment.class);
     }
 
     @Override
@@ -99,12 +103,12 @@ public final class OrderCodec extends MessageCodec<Order> {
         UUID id = in.getUuid(at);
         byte status = in.getInt8(at + 16);
         long placedAt = in.getInt64(at + 17);
-        DecimalStruct total = readDecimalVersions0To1(in);
+        BigDecimal total = ScalarStructs.FLEXIBLE.readBigDecimal(in);
         List<QuantitiesEntryStruct> quantities =
                 readQuantitiesEntryArrayVersions0To1(in, in.readCompactArrayLength(6));
         String note = version >= 1 ? in.readCompactNullableString() : null;
 
-        PaymentStruct payment = null;
+        Order.Payment payment = null;
         for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--) {
             tag = in.readTag(tag);
             int end = in.readTaggedFieldEndIndex();
@@ -115,9 +119,8 @@ public final class OrderCodec extends MessageCodec<Order> {
             }
             in.requireTaggedFieldEndIndex(tag, end);
         }
-        return new Order(decodeId(id), decodeStatus(status), decodePlacedAt(placedAt),
-                decodeTotal(total), decodeQuantities(quantities), decodeNote(note),
-                decodePayment(payment));
+        return new Order(decodeId(id), decodeStatus(status), decodePlacedAt(placedAt), total,
+                decodeQuantities(quantities), decodeNote(note), decodePayment(payment));
     }
 
     private static int writeVersions0To1(Output out, int at, Order message, int version) {
@@ -125,14 +128,13 @@ public final class OrderCodec extends MessageCodec<Order> {
         UUID wireId = encodeId(message.id());
         byte wireStatus = encodeStatus(message.status());
         long wirePlacedAt = encodePlacedAt(message.placedAt());
-        DecimalStruct wireTotal = encodeTotal(message.total());
         List<QuantitiesEntryStruct> wireQuantities = encodeQuantities(message.quantities());
         String wireNote = version >= 1 ? encodeNote(message.note()) : null;
-        PaymentStruct wirePayment = encodePayment(message.payment());
+        Order.Payment wirePayment = encodePayment(message.payment());
         at = out.putUuid(at, wireId);
         at = out.putInt8(at, wireStatus);
         at = out.putInt64(at, wirePlacedAt);
-        at = writeDecimalVersions0To1(out, at, wireTotal);
+        at = ScalarStructs.FLEXIBLE.putBigDecimal(out, at, message.total());
         at = writeQuantitiesEntryArrayVersions0To1(out, at, wireQuantities);
         if (version >= 1) {
             at = out.putCompactNullableString(at, wireNote);
@@ -169,53 +171,44 @@ public final class OrderCodec extends MessageCodec<Order> {
         requireNonNull(message.payment(), "payment");
     }
 
-    private static PaymentStruct readPaymentVersions0To1(Input in) {
-
-        Order.Card card = null;
-        Order.Cash cash = null;
-        TaggedFieldsCollector unknownCases = TaggedFieldsCollector.NONE;
-        for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--) {
+    private static Order.Payment readPaymentVersions0To1(Input in) {
+        Order.Payment value = null;
+        int count = 0;
+        TaggedFieldsCollector unknown = TaggedFieldsCollector.NONE;
+        for (int left = in.readTaggedFieldCount(), tag = -1, code = -1; left > 0; left--) {
             tag = in.readTag(tag);
             int end = in.readTaggedFieldEndIndex();
-            switch (tag) {
-                case 0 -> card = in.readTaggedStructMarker() ? readCardVersions0To1(in) : null;
-                case 1 -> cash = in.readTaggedStructMarker() ? readCashVersions0To1(in) : null;
-                default -> unknownCases = unknownCases.add(in, tag, end);
+            if (tag < 0 || tag >= 2) {
+                unknown = unknown.add(in, tag, end);
+            } else if (in.readTaggedStructMarker()) {
+                count += tag == code ? 0 : 1;
+                code = tag;
+                value = switch (code) {
+                    case 0 -> readCardVersions0To1(in);
+                    default -> readCashVersions0To1(in);
+                };
             }
             in.requireTaggedFieldEndIndex(tag, end);
         }
-        return new PaymentStruct(card, cash, unknownCases.toTaggedFields());
+        CASES_PAYMENT.requireOne(count + unknown.toTaggedFields().size());
+        if (value == null) {
+            throw CASES_PAYMENT.unknownCode(unknown.toTaggedFields());
+        }
+        return value;
     }
 
-    private static int writePaymentVersions0To1(Output out, int at, PaymentStruct payment) {
-        requirePaymentRepresentable(payment);
-
-        boolean hasCard = payment.card() != null;
-        boolean hasCash = payment.cash() != null;
-        at = out.putUnsignedVarint(at, (hasCard ? 1 : 0) + (hasCash ? 1 : 0)
-                + emptyIfNull(payment.unknownCases()).size());
-        if (hasCard) {
-            int start = out.beginTaggedField(at, 0);
-            at = start;
-            at = out.putTaggedStructMarker(at, true);
-            at = writeCardVersions0To1(out, at, payment.card());
-            at = out.endTaggedField(start, at);
+    private static int writePaymentVersions0To1(Output out, int at, Order.Payment value) {
+        int code = CASES_PAYMENT.codeOf(value);
+        if (code < 0) {
+            throw CASES_PAYMENT.noCode(value);
         }
-        if (hasCash) {
-            int start = out.beginTaggedField(at, 1);
-            at = start;
-            at = out.putTaggedStructMarker(at, true);
-            at = writeCashVersions0To1(out, at, payment.cash());
-            at = out.endTaggedField(start, at);
-        }
-        return emptyIfNull(payment.unknownCases()).put(out, at, 2);
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requirePaymentRepresentable(PaymentStruct payment) {
-        requireNonNull(payment, "Payment");
+        int start = out.beginTaggedField(out.putUnsignedVarint(at, 1), code);
+        at = out.putTaggedStructMarker(start, true);
+        at = switch (code) {
+            case 0 -> writeCardVersions0To1(out, at, (Order.Card) value);
+            default -> writeCashVersions0To1(out, at, (Order.Cash) value);
+        };
+        return out.endTaggedField(start, at);
     }
 
     private static Order.Cash readCashVersions0To1(Input in) {
@@ -224,15 +217,8 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static int writeCashVersions0To1(Output out, int at, Order.Cash cash) {
-        requireCashRepresentable(cash);
-        return out.putNoTaggedFields(at);
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireCashRepresentable(Order.Cash cash) {
         requireNonNull(cash, "Cash");
+        return out.putNoTaggedFields(at);
     }
 
     private static Order.Card readCardVersions0To1(Input in) {
@@ -278,45 +264,11 @@ public final class OrderCodec extends MessageCodec<Order> {
         at = out.putCompactLength(at, elements.size());
         for (int i = 0; i < elements.size(); i++) {
             QuantitiesEntryStruct quantitiesEntry = elements.get(i);
-            requireQuantitiesEntryRepresentable(out, quantitiesEntry);
             at = out.putCompactString(at, quantitiesEntry.key());
             at = out.putInt32(at, quantitiesEntry.value());
             at = out.putNoTaggedFields(at);
         }
         return at;
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireQuantitiesEntryRepresentable(Output out,
-            QuantitiesEntryStruct quantitiesEntry) {
-        requireNonNull(quantitiesEntry, "QuantitiesEntry");
-        if (out.looksForNulls()) {
-            requireNonNull(quantitiesEntry.key(), "key");
-        }
-    }
-
-    private static DecimalStruct readDecimalVersions0To1(Input in) {
-        int scale = in.readInt32();
-        byte[] unscaled = in.readByteArray(in.readCompactBytesLength());
-        in.skipTaggedFields();
-        return new DecimalStruct(scale, unscaled);
-    }
-
-    private static int writeDecimalVersions0To1(Output out, int at, DecimalStruct decimal) {
-        requireDecimalRepresentable(decimal);
-        at = out.putInt32(at, decimal.scale());
-        at = out.putCompactBytes(at, decimal.unscaled());
-        return out.putNoTaggedFields(at);
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireDecimalRepresentable(DecimalStruct decimal) {
-        requireNonNull(decimal, "Decimal");
-        requireNonNull(decimal.unscaled(), "unscaled");
     }
 
     @Override
@@ -347,14 +299,6 @@ public final class OrderCodec extends MessageCodec<Order> {
         return Instant.ofEpochMilli(value);
     }
 
-    private static BigDecimal decodeTotal(DecimalStruct value) {
-        try {
-            return Conversions.toDecimal(value.scale(), value.unscaled());
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "total", e);
-        }
-    }
-
     private static Map<String, Integer> decodeQuantities(List<QuantitiesEntryStruct> value) {
         try {
             return stringMapFromWire(value);
@@ -367,12 +311,8 @@ public final class OrderCodec extends MessageCodec<Order> {
         return value == null ? Optional.empty() : Optional.of(value);
     }
 
-    private static Optional<Order.Payment> decodePayment(PaymentStruct value) {
-        try {
-            return value == null ? Optional.empty() : Optional.of(paymentFromWire(value));
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "payment", e);
-        }
+    private static Optional<Order.Payment> decodePayment(Order.Payment value) {
+        return value == null ? Optional.empty() : Optional.of(value);
     }
 
     private static UUID encodeId(Order.OrderId value) {
@@ -399,14 +339,6 @@ public final class OrderCodec extends MessageCodec<Order> {
         }
     }
 
-    private static DecimalStruct encodeTotal(BigDecimal value) {
-        try {
-            return new DecimalStruct(value.scale(), Conversions.toUnscaled(value));
-        } catch (RuntimeException e) {
-            throw Conversions.rejected("Order", "total", e);
-        }
-    }
-
     private static List<QuantitiesEntryStruct> encodeQuantities(Map<String, Integer> value) {
         try {
             return stringMapToWire(value);
@@ -423,9 +355,9 @@ public final class OrderCodec extends MessageCodec<Order> {
         }
     }
 
-    private static PaymentStruct encodePayment(Optional<Order.Payment> value) {
+    private static Order.Payment encodePayment(Optional<Order.Payment> value) {
         try {
-            return value.isEmpty() ? null : paymentToWire(value.orElseThrow());
+            return value.isEmpty() ? null : value.orElseThrow();
         } catch (RuntimeException e) {
             throw Conversions.rejected("Order", "payment", e);
         }
@@ -448,22 +380,6 @@ public final class OrderCodec extends MessageCodec<Order> {
             }
         }
         return Conversions.wrapMap(map);
-    }
-
-    private static Order.Payment paymentFromWire(PaymentStruct value) {
-        int count = (value.card() == null ? 0 : 1) + (value.cash() == null ? 0 : 1)
-                + value.unknownCases().size();
-        if (count != 1) {
-            throw new IllegalArgumentException("Payment must have exactly one case, but had " + count);
-        }
-        if (value.card() != null) {
-            return value.card();
-        }
-        if (value.cash() != null) {
-            return value.cash();
-        }
-        throw new IllegalArgumentException("unknown Payment code "
-                + value.unknownCases().iterator().next().tag());
     }
 
     private static byte statusToWire(Order.Status value) {
@@ -499,14 +415,6 @@ public final class OrderCodec extends MessageCodec<Order> {
                     new NullPointerException("value must not be null; remove or replace it"));
         }
         return wire;
-    }
-
-    private static PaymentStruct paymentToWire(Order.Payment value) {
-        if (value instanceof Order.Card || value instanceof Order.Cash) {
-            return new PaymentStruct(value instanceof Order.Card ? (Order.Card) value : null,
-                    value instanceof Order.Cash ? (Order.Cash) value : null, TaggedFields.EMPTY);
-        }
-        throw new IllegalArgumentException(value.getClass().getName() + " has no code and cannot be written");
     }
 
     @Override
@@ -567,17 +475,11 @@ public final class OrderCodec extends MessageCodec<Order> {
                 "[wirecord: draft=none]");
     }
 
-    private record DecimalStruct(int scale, byte[] unscaled) {
-    }
-
     private record QuantitiesEntryStruct(String key,
             int value) implements Comparable<QuantitiesEntryStruct> {
         @Override
         public int compareTo(QuantitiesEntryStruct other) {
             return Conversions.compare(key, other.key);
         }
-    }
-
-    private record PaymentStruct(Order.Card card, Order.Cash cash, TaggedFields unknownCases) {
     }
 }

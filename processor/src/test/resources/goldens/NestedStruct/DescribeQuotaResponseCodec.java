@@ -267,7 +267,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static int writeRangeVersions0To1(Output out, int at,
             DescribeQuotaResponse.Range range) {
-        requireRangeRepresentable(range);
+        requireNonNull(range, "Range");
         at = out.putInt64(at, range.first());
         at = out.putInt64(at, range.last());
         return at;
@@ -283,17 +283,10 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static int writeRangeVersions2To3(Output out, int at,
             DescribeQuotaResponse.Range range) {
-        requireRangeRepresentable(range);
+        requireNonNull(range, "Range");
         at = out.putInt64(at, range.first());
         at = out.putInt64(at, range.last());
         return out.putNoTaggedFields(at);
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireRangeRepresentable(DescribeQuotaResponse.Range range) {
-        requireNonNull(range, "Range");
     }
 
     @Override

@@ -146,7 +146,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static int writeQuotaVersions0To1(Output out, int at,
             DescribeQuotaResponse.Quota quota) {
-        requireQuotaRepresentable(quota);
+        requireNonNull(quota, "Quota");
         at = out.putInt64(at, quota.bytes());
         return at;
     }
@@ -159,16 +159,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static int writeQuotaVersions2To3(Output out, int at,
             DescribeQuotaResponse.Quota quota) {
-        requireQuotaRepresentable(quota);
+        requireNonNull(quota, "Quota");
         at = out.putInt64(at, quota.bytes());
         return out.putNoTaggedFields(at);
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireQuotaRepresentable(DescribeQuotaResponse.Quota quota) {
-        requireNonNull(quota, "Quota");
     }
 
     @Override

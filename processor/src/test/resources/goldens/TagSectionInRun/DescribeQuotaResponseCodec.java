@@ -101,7 +101,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         at = out.putCompactLength(at, elements.size());
         for (int i = 0; i < elements.size(); i++) {
             DescribeQuotaResponse.Quota quota = elements.get(i);
-            requireQuotaRepresentable(quota);
+            requireNonNull(quota, "Quota");
             out.requireRoom(at, 21);
             at = out.setInt32(at, quota.client());
             at = out.setInt64(at, quota.limit());
@@ -109,13 +109,6 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
             at = emptyIfNull(quota.taggedFields()).set(out, at);
         }
         return at;
-    }
-
-    /**
-     * Refuses what the version cannot carry, rather than dropping it.
-     */
-    private static void requireQuotaRepresentable(DescribeQuotaResponse.Quota quota) {
-        requireNonNull(quota, "Quota");
     }
 
     @Override

@@ -6,10 +6,12 @@ import dev.wirecord.io.ByteReader;
 import dev.wirecord.walk.Fault;
 import dev.wirecord.walk.RejectedField;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries a failed conversion from generated code to {@link MessageCodec}, which replaces it with an exception that has
  * the full field path. Conversions run before a struct is written and after it is read, so the position identifies it.
+ * Without a field, the exception is about the named struct itself, and without both, about the value at the position.
  */
 final class ConversionException extends KafkaCodecException {
 
@@ -30,6 +32,22 @@ final class ConversionException extends KafkaCodecException {
     /** Creates an exception for a part of a field that is not known yet, such as {@code [3].key}. */
     static RuntimeException inElement(String element, Throwable cause) {
         return new ConversionException("", "", element, unwrap(cause));
+    }
+
+    /** Creates an exception for the value that has just been read, or that is about to be written. */
+    static RuntimeException atPosition(Throwable cause) {
+        return new ConversionException("", "", "", cause);
+    }
+
+    /** Rejects a null that is about to be written. It is an element, because codecs check fields before they write. */
+    static void requireElement(@Nullable Object value) {
+        if (value == null) {
+            throw atPosition(nullElement());
+        }
+    }
+
+    static RuntimeException nullElement() {
+        return new NullPointerException("element must not be null; remove or replace it");
     }
 
     static RuntimeException inField(String struct, String field, Throwable cause) {
@@ -64,10 +82,19 @@ final class ConversionException extends KafkaCodecException {
 
     /** Creates the exception for a failed write. */
     <T> RuntimeException whileWriting(MessageCodec<T> codec, int version, T message) {
-        String own = field + element;
-        String path = struct.equals(codec.name()) ? own : FieldFinder.findIn(struct, own, codec, version, message);
         InvalidValueException error = new InvalidValueException(reason(unwrap(this)));
         error.initCause(getCause());
-        return error.in(codec.name(), version, path == null ? own : path);
+        return error.in(codec.name(), version, pathIn(codec, version, message));
+    }
+
+    private <T> @Nullable String pathIn(MessageCodec<T> codec, int version, T message) {
+        if (field.isEmpty()) {
+            return struct.isEmpty()
+                    ? FieldFinder.findLast(codec, version, message)
+                    : FieldFinder.findIn(struct, struct, codec, version, message);
+        }
+        String own = field + element;
+        String path = struct.equals(codec.name()) ? own : FieldFinder.findIn(struct, own, codec, version, message);
+        return path == null ? own : path;
     }
 }

@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public final class Conversions {
 
-    private static final int MAX_LONG_DIGITS = 18;
+    static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_QUOTED_CHARS = 60;
 
     private Conversions() {}
@@ -96,15 +96,25 @@ public final class Conversions {
     public static byte[] toUnscaled(BigDecimal value) {
         // unscaledValue creates a BigInteger even for a small amount.
         byte[] unscaled = value.precision() <= MAX_LONG_DIGITS
-                ? toBytes(value.scaleByPowerOfTen(value.scale()).longValue())
+                ? toBytes(toUnscaledLong(value))
                 : value.unscaledValue().toByteArray();
         checkDecimal(value.scale(), unscaled);
         return unscaled;
     }
 
+    /** Returns the unscaled value of a decimal with at most {@link #MAX_LONG_DIGITS} digits. */
+    static long toUnscaledLong(BigDecimal value) {
+        return value.scaleByPowerOfTen(value.scale()).longValue();
+    }
+
+    /** Returns the number of bytes that an unscaled value has on the wire. */
+    static int sizeOf(long number) {
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(number ^ (number >> (Long.SIZE - 1)));
+        return number == 0 ? 0 : bits / Byte.SIZE + 1;
+    }
+
     private static byte[] toBytes(long number) {
-        int bits = Long.SIZE - Long.numberOfLeadingZeros(number < 0 ? ~number : number);
-        byte[] bytes = new byte[number == 0 ? 0 : bits / Byte.SIZE + 1];
+        byte[] bytes = new byte[sizeOf(number)];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) (number >> (Byte.SIZE * (bytes.length - 1 - i)));
         }

@@ -46,25 +46,31 @@ final class FieldFinder {
      */
     static <T> @Nullable String find(
             RuntimeException error, String field, MessageCodec<T> codec, int version, T value) {
+        if (field == null) {
+            return findLast(codec, version, value);
+        }
         FieldFinder finder = walk(codec, version, value);
         if (finder == null) {
             return null;
         }
-        if (field == null) {
-            return finder.steps.isEmpty()
-                    ? null
-                    : finder.path(finder.steps.stream()
-                            .filter(Step::isSingleValue)
-                            .findFirst()
-                            .orElse(finder.steps.getLast()));
-        }
         String struct = refusedStruct(error, codec);
         if (struct == null) {
-            // Written by hand: which struct the field is in is sure where there is but one.
+            // Either a write method names a struct that is null, or the codec is written by hand. Then the struct that
+            // has the field is known only if there is no other.
             boolean isFlat = finder.steps.stream().allMatch(step -> step.struct() == null);
-            return isFlat ? field : null;
+            return isFlat ? field : finder.path(field, field);
         }
         return finder.path(struct, field);
+    }
+
+    /** Returns the path of the value at which writing failed; null if it is not found. */
+    static <T> @Nullable String findLast(MessageCodec<T> codec, int version, T value) {
+        FieldFinder finder = walk(codec, version, value);
+        if (finder == null || finder.steps.isEmpty()) {
+            return null;
+        }
+        return finder.path(
+                finder.steps.stream().filter(Step::isSingleValue).findFirst().orElse(finder.steps.getLast()));
     }
 
     /** Returns the path of a field of the named struct, at whose start writing failed; null if it is not found. */

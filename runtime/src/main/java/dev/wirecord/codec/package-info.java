@@ -9,6 +9,8 @@
  * type.
  *
  * <p>Only generated code needs {@link dev.wirecord.codec.CodecProvider}, {@link dev.wirecord.codec.CodecEntries},
- * {@link dev.wirecord.codec.Conversions} and {@link dev.wirecord.codec.TimeConversions}.
+ * {@link dev.wirecord.codec.Conversions}, {@link dev.wirecord.codec.TimeConversions},
+ * {@link dev.wirecord.codec.ScalarStructs}, {@link dev.wirecord.codec.EnumCodec} and
+ * {@link dev.wirecord.codec.SealedCases}.
  */
 package dev.wirecord.codec;

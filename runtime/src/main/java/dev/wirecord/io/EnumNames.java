@@ -17,6 +17,7 @@ public final class EnumNames {
     /** A name with the start of its encoding, padded with zeros, and the next name in the same bucket. */
     private record Name(
             String text,
+            int index,
             int size,
             long first,
             long second,
@@ -24,11 +25,14 @@ public final class EnumNames {
             @Nullable Name next) {}
 
     private final Map<String, Name> byText = new HashMap<>();
+    private final Name[] byIndex;
     private final @Nullable Name[] buckets;
 
     private EnumNames(String[] names) {
         buckets = new Name[8 * Integer.highestOneBit(names.length)];
-        for (String text : names) {
+        byIndex = new Name[names.length];
+        for (int index = 0; index < names.length; index++) {
+            String text = names[index];
             byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
             int size = 1 + utf8.length;
             byte[] bytes = new byte[MAX_SIZE];
@@ -39,8 +43,9 @@ public final class EnumNames {
             long third = word(bytes, 0, size, 2);
             int bucket = bucket(first, second, third);
             // Enum.name and the codec's switch use interned strings, which are equal without a comparison.
-            Name name = new Name(text.intern(), size, first, second, third, buckets[bucket]);
+            Name name = new Name(text.intern(), index, size, first, second, third, buckets[bucket]);
             byText.put(name.text, name);
+            byIndex[index] = name;
             if (size <= MAX_SIZE) {
                 buckets[bucket] = name;
             }
@@ -69,19 +74,31 @@ public final class EnumNames {
         return byText.containsKey(name);
     }
 
+    /** Returns the position of a name in the table, or -1. */
+    public int indexOf(String text) {
+        Name name = byText.get(text);
+        return name == null ? -1 : name.index;
+    }
+
+    /** Reads a name and returns its position in the table. If it returns -1, it has read nothing, whatever follows. */
+    public int tryReadIndex(Input in) {
+        Name name = tryRead(in);
+        return name == null ? -1 : name.index;
+    }
+
     /** Reads as {@link Input#readCompactString} does. */
     public String read(Input in) {
-        String known = tryRead(in);
-        return known != null ? known : in.readCompactString();
+        Name known = tryRead(in);
+        return known != null ? known.text : in.readCompactString();
     }
 
     /** Reads as {@link Input#readCompactNullableString} does. */
     public String readNullable(Input in) {
-        String known = tryRead(in);
-        return known != null ? known : in.readCompactNullableString();
+        Name known = tryRead(in);
+        return known != null ? known.text : in.readCompactNullableString();
     }
 
-    private @Nullable String tryRead(Input in) {
+    private @Nullable Name tryRead(Input in) {
         byte[] bytes = in.buffer;
         int at = in.position;
         if (bytes == null || at > bytes.length - MAX_SIZE || bytes[at] > in.limit - at) {
@@ -94,7 +111,7 @@ public final class EnumNames {
         for (Name name = buckets[bucket(first, second, third)]; name != null; name = name.next) {
             if (name.first == first && name.second == second && name.third == third) {
                 in.position = at + size;
-                return name.text;
+                return name;
             }
         }
         return null;
@@ -103,10 +120,19 @@ public final class EnumNames {
     /** Writes as {@link Output#putCompactNullableString} does, but may overwrite a few bytes after the name. */
     public int put(Output out, int at, String text) {
         Name name = byText.get(text);
+        return name == null ? out.putCompactNullableString(at, text) : put(out, at, name);
+    }
+
+    /** Writes the name at a position in the table, as {@link #put(Output, int, String)} does. */
+    public int putByIndex(Output out, int at, int index) {
+        return put(out, at, byIndex[index]);
+    }
+
+    private static int put(Output out, int at, Name name) {
         byte[] bytes = out.buffer;
         // After a failure, the last written byte identifies the field, so the padding must not be written.
-        if (name == null || name.size > MAX_SIZE || at > bytes.length - MAX_SIZE || out.looksForNulls()) {
-            return out.putCompactNullableString(at, text);
+        if (name.size > MAX_SIZE || at > bytes.length - MAX_SIZE || out.looksForNulls()) {
+            return out.putCompactString(at, name.text);
         }
         BigEndian.putLong(bytes, at, name.first);
         BigEndian.putLong(bytes, at + Long.BYTES, name.second);

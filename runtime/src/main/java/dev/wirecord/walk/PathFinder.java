@@ -16,6 +16,11 @@ public final class PathFinder implements WalkVisitor {
         return place == null ? "" : place.errorPath();
     }
 
+    /** Returns the part that was begun last and has not ended, or null. */
+    Place place() {
+        return place;
+    }
+
     @Override
     public void begin(PartKind kind, String name, String type, FieldSchema field, int offset) {
         place = new Place(place, kind.step(), name, field);

@@ -6,6 +6,7 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,8 +21,8 @@ public final class RejectedField implements WalkVisitor {
     /**
      * What generated code knows about the value.
      *
-     * @param struct the name of the struct that has the field
-     * @param field the field, as it is written in a path
+     * @param struct the name of the struct that has the field; empty for the value at which reading stopped
+     * @param field the field, as it is written in a path; empty for the struct or the value itself
      * @param element the path within the field; empty for the whole field
      * @param isInDefault whether the struct was created as the default of an absent field
      * @param end the offset at which reading stopped: the end of the struct, unless it is a default
@@ -37,8 +38,13 @@ public final class RejectedField implements WalkVisitor {
             String reason,
             Throwable cause) {}
 
-    /** A struct that the walk has entered, with the offsets of the fields that it has seen there. */
-    private record OpenStruct(StructSchema schema, int depth, Map<String, Integer> offsets) {}
+    /**
+     * A struct that the walk has entered, with the offsets of the fields that it has seen there.
+     *
+     * @param singleValue its place if it only encodes one Java value, and otherwise null
+     */
+    private record OpenStruct(
+            StructSchema schema, @Nullable Place singleValue, int depth, Map<String, Integer> offsets) {}
 
     private final Rejection rejection;
     private final PathFinder position = new PathFinder();
@@ -49,7 +55,7 @@ public final class RejectedField implements WalkVisitor {
 
     private RejectedField(MessageSchema message, Rejection rejection) {
         this.rejection = rejection;
-        open.push(new OpenStruct(message.body(), 0, new HashMap<>()));
+        open.push(new OpenStruct(message.body(), null, 0, new HashMap<>()));
     }
 
     /** Returns the rejection as a fault. If the message is also malformed, that fault is returned: it is the likely cause. */
@@ -78,12 +84,16 @@ public final class RejectedField implements WalkVisitor {
             open.element().offsets().put(Place.component(name), offset);
         }
         if ((kind == PartKind.STRUCT || kind == PartKind.ELEMENT) && field.struct() != null) {
-            open.push(new OpenStruct(field.struct(), depth, new HashMap<>()));
+            Place singleValue = Place.isSingleValue(field) ? position.place() : null;
+            open.push(new OpenStruct(field.struct(), singleValue, depth, new HashMap<>()));
         }
     }
 
     @Override
     public void end(int offset) {
+        if (path == null && rejection.struct().isEmpty() && offset >= rejection.end()) {
+            foundHere();
+        }
         if (open.element().depth() == depth) {
             close(offset);
         }
@@ -101,8 +111,24 @@ public final class RejectedField implements WalkVisitor {
             path = findDefault(struct.schema(), struct.offsets().keySet(), prefix)
                     .orElse(null);
         } else if (struct.schema().name().equals(rejection.struct())) {
-            path = prefix + rejection.field();
-            fieldOffset = struct.offsets().get(rejection.field());
+            if (rejection.field().isEmpty()) {
+                foundHere();
+            } else {
+                path = prefix + rejection.field();
+                fieldOffset = struct.offsets().get(rejection.field());
+            }
+        }
+    }
+
+    /** Takes the current part as the rejected value. Its field is the one that began last, outside of the value. */
+    private void foundHere() {
+        path = position.path();
+        for (OpenStruct owner : open) {
+            if (owner.singleValue() == null) {
+                fieldOffset = Collections.max(owner.offsets().values());
+                return;
+            }
+            path = owner.singleValue().path();
         }
     }
 

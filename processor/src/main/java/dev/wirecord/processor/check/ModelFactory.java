@@ -3,6 +3,7 @@ package dev.wirecord.processor.check;
 import dev.wirecord.logical.About;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.logical.SourceFacts;
+import dev.wirecord.processor.conversion.DirectStruct;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.WrapperComponents;
 import dev.wirecord.processor.declaration.FieldDeclaration;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a declaration in which no check found a problem into the model. */
 public final class ModelFactory {
@@ -48,7 +50,7 @@ public final class ModelFactory {
     /** The model of a message. */
     public static MessageModel message(MessageDeclaration message) {
         boolean isData = message.type().value() == MessageType.DATA;
-        StructModel body = new ModelFactory(new StructVersions(message), isData).structModel(message.body());
+        StructModel body = new ModelFactory(new StructVersions(message), isData).structModel(message.body(), null);
         Versions versions = Versions.parse(message.versions().value());
         Versions draft = draft(message, versions);
         MessageSchema schema = new MessageSchema(
@@ -83,19 +85,19 @@ public final class ModelFactory {
 
     /** The model of a record that occurs in messages. */
     public static StructModel struct(StructDeclaration struct) {
-        return new ModelFactory(null, /* isData= */ false).structModel(struct);
+        return new ModelFactory(null, /* isData= */ false).structModel(struct, null);
     }
 
-    private StructModel structModel(StructDeclaration struct) {
+    private StructModel structModel(StructDeclaration struct, @Nullable DirectStruct direct) {
         StructModel known = structs.get(struct);
         if (known == null) {
-            known = newStructModel(struct);
+            known = newStructModel(struct, direct);
             structs.put(struct, known);
         }
         return known;
     }
 
-    private StructModel newStructModel(StructDeclaration struct) {
+    private StructModel newStructModel(StructDeclaration struct, @Nullable DirectStruct direct) {
         List<FieldModel> fields = new ArrayList<>();
         for (FieldDeclaration field : struct.fields()) {
             fields.add(fieldModel(field, struct));
@@ -119,11 +121,14 @@ public final class ModelFactory {
                 components,
                 taggedFields,
                 struct.element() != null && RecordElements.isOverloaded(struct.element()),
-                struct.synthetic());
+                struct.synthetic(),
+                direct);
     }
 
     private FieldModel fieldModel(FieldDeclaration field, StructDeclaration owner) {
-        StructModel struct = field.struct() == null ? null : structModel(field.struct());
+        StructModel struct = field.struct() == null
+                ? null
+                : structModel(field.struct(), DirectStruct.in(field.type().conversion()));
         ScalarType scalar = KafkaTypes.scalar(field);
         FieldType single = struct == null ? scalar : struct.schema();
         FieldType type = KafkaTypes.isArray(field) ? new ArrayType(single) : single;

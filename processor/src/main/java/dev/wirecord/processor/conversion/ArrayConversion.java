@@ -14,7 +14,7 @@ import java.util.List;
 public record ArrayConversion(ArrayTypeName javaType, Conversion element) implements Conversion {
 
     private boolean isPrimitive() {
-        return !(element instanceof Plain) && element.wireType().isPrimitive();
+        return !element.isIdentity() && element.wireType().isPrimitive();
     }
 
     @Override
@@ -24,7 +24,7 @@ public record ArrayConversion(ArrayTypeName javaType, Conversion element) implem
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        if (element instanceof Plain) {
+        if (element.isIdentity()) {
             return CodeBlock.of("$T.asList($L)", Arrays.class, value);
         }
         CodeBlock source = javaType.componentType().isPrimitive()
@@ -39,7 +39,7 @@ public record ArrayConversion(ArrayTypeName javaType, Conversion element) implem
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        if (element instanceof Plain) {
+        if (element.isIdentity()) {
             return CodeBlock.of("$L.toArray($L)", wire, newArray("0", scope));
         }
         String size = isPrimitive() ? "value.length" : "value.size()";

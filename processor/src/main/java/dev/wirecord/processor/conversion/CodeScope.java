@@ -3,7 +3,6 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
-import java.util.Collection;
 
 /** What a conversion needs from the class that is being generated. */
 public interface CodeScope {
@@ -18,8 +17,8 @@ public interface CodeScope {
      */
     String method(String name, TypeName returns, TypeName parameter, CodeBlock body);
 
-    /** Adds an {@code EnumNames} constant, unless the class already has one for these names, and emits its name. */
-    CodeBlock enumNames(Collection<String> names);
+    /** Adds an {@code EnumCodec} constant, unless the class already has one for the enum, and emits its name. */
+    CodeBlock enumCodec(NamedEnumConversion constants);
 
     /** Emits a scalar constant. */
     CodeBlock literal(Object constant);

@@ -27,6 +27,11 @@ public interface Conversion {
     /** Emits an expression that converts {@code wire}, which is null only for an {@linkplain #emptyText optional}. */
     CodeBlock fromWire(CodeBlock wire, CodeScope scope);
 
+    /** Returns whether the read and write methods take the Java value itself, so that nothing is converted. */
+    default boolean isIdentity() {
+        return false;
+    }
+
     /** Returns whether the expression of {@link #toWire} cannot throw for a value that is not null. */
     default boolean acceptsAllValues() {
         return false;
@@ -64,6 +69,11 @@ public interface Conversion {
     /** Returns whether the type is an {@linkplain #emptyText optional} whose empty value is null in Java. */
     default boolean isNullWhenEmpty() {
         return false;
+    }
+
+    /** Returns the name under which the runtime's {@code ScalarStructs} converts a nullable value of this scalar type. */
+    default Optional<String> nameInRuntime() {
+        return Optional.empty();
     }
 
     /** Returns what the wire value means beyond its Kafka type. */

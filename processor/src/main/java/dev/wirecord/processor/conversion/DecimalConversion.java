@@ -5,11 +5,10 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.schema.FieldSchema;
 import java.math.BigDecimal;
 
 /** {@code BigDecimal} as the synthetic struct {@code {Scale, Unscaled}}. */
-public record DecimalConversion(ClassName wireType) implements Conversion {
+public record DecimalConversion() implements IdentityStruct {
 
     @Override
     public TypeName javaType() {
@@ -17,18 +16,13 @@ public record DecimalConversion(ClassName wireType) implements Conversion {
     }
 
     @Override
-    public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        return CodeBlock.of("new $1T($2L.scale(), $3T.toUnscaled($2L))", wireType, value, CodeScope.CONVERSIONS);
-    }
-
-    @Override
-    public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$1T.toDecimal($2L.scale(), $2L.unscaled())", CodeScope.CONVERSIONS, wire);
-    }
-
-    @Override
-    public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
+    public CodeBlock emptyStruct() {
         return CodeBlock.of("$T.ZERO", BigDecimal.class);
+    }
+
+    @Override
+    public CodeBlock isEmptyStruct(CodeBlock value) {
+        return CodeBlock.of("$1L != null && $1L.signum() == 0 && $1L.scale() == 0", value);
     }
 
     @Override

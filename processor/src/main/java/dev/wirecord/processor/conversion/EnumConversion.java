@@ -22,14 +22,17 @@ public record EnumConversion(
         ClassName javaType,
         TypeName wireType,
         SortedMap<Integer, String> codes,
-        @Nullable String fallback) implements ConstantConversion {
+        @Nullable String fallback) implements CodedConversion {
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
         CodeBlock.Builder body = CodeBlock.builder();
         int unused = Placeholders.code(codes.keySet(), bits());
         if (fallback != null && codes.size() < 1L << bits()) {
-            body.add(ConstantConversion.placeholder(javaType, fallback, CodeBlock.of("$L", unused)));
+            body.beginControlFlow(
+                            "if (value == $T.$N && $T.allowsPlaceholders())", javaType, fallback, CodeScope.CONVERSIONS)
+                    .addStatement("return $L", unused)
+                    .endControlFlow();
         }
         body.add("return switch (value) {\n$>");
         codes.forEach((code, name) -> body.addStatement("case $N -> $L", name, code));
@@ -51,7 +54,7 @@ public record EnumConversion(
     }
 
     @Override
-    public ConstantConversion withoutFallback() {
+    public CodedConversion withoutFallback() {
         return new EnumConversion(javaType, wireType, codes, null);
     }
 

@@ -10,7 +10,7 @@ import dev.wirecord.schema.FieldSchema;
 import java.util.stream.Stream;
 
 /** {@code KafkaError} as int16. An unknown code reads as {@code UNKNOWN_SERVER_ERROR}, as in Kafka's clients. */
-public record ErrorConversion() implements ConstantConversion {
+public record ErrorConversion() implements CodedConversion {
 
     @Override
     public TypeName javaType() {

@@ -7,6 +7,7 @@ import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
+import java.util.Optional;
 
 /** {@code float} as float64, the only floating-point type that Kafka has. */
 public record FloatConversion() implements Conversion {
@@ -50,6 +51,11 @@ public record FloatConversion() implements Conversion {
         }
         // No float equals the double 0.1, so the schema gets the value that 0.1f is written as.
         return Double.toString(rounded);
+    }
+
+    @Override
+    public Optional<String> nameInRuntime() {
+        return Optional.of("Float");
     }
 
     @Override

@@ -21,7 +21,15 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
     }
 
     @Override
+    public boolean isIdentity() {
+        return element.isIdentity();
+    }
+
+    @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        if (isIdentity()) {
+            return value;
+        }
         CodeBlock body = CodeBlock.builder()
                 .addStatement("$T elements = indexed(value)", javaType)
                 .addStatement("int size = elements.size()")
@@ -35,6 +43,9 @@ public record ListConversion(TypeName javaType, Conversion element) implements C
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        if (isIdentity()) {
+            return wire;
+        }
         String size = isPrimitive() ? "value.length" : "value.size()";
         CodeBlock converted = element.fromWire(CodeBlock.of(isPrimitive() ? "value[i]" : "value.get(i)"), scope);
         CodeBlock body = CodeBlock.builder()

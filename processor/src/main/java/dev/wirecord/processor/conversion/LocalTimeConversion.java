@@ -9,6 +9,7 @@ import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.ScalarType;
 import java.time.DateTimeException;
 import java.time.LocalTime;
+import java.util.Optional;
 
 /** {@code LocalTime} as int64 nanoseconds since midnight. */
 public record LocalTimeConversion() implements Conversion {
@@ -49,6 +50,11 @@ public record LocalTimeConversion() implements Conversion {
             throw new IllegalArgumentException(
                     "expected the nanoseconds of a day, or ISO-8601 text such as \"12:30\"", e);
         }
+    }
+
+    @Override
+    public Optional<String> nameInRuntime() {
+        return Optional.of("LocalTime");
     }
 
     @Override

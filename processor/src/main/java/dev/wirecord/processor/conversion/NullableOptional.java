@@ -23,6 +23,11 @@ public record NullableOptional(TypeName javaType, Conversion inner) implements O
     }
 
     @Override
+    public boolean isIdentity() {
+        return isNullWhenEmpty() && inner.isIdentity();
+    }
+
+    @Override
     public LogicalType logicalType() {
         return inner.logicalType();
     }

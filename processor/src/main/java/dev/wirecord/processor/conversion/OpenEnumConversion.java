@@ -23,19 +23,19 @@ public record OpenEnumConversion(TypeName javaType, ConstantConversion constants
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
+        if (!(constants instanceof CodedConversion coded)) {
+            return CodeBlock.of("$L.toName($L)", scope.enumCodec((NamedEnumConversion) constants), value);
+        }
         CodeBlock body = CodeBlock.builder()
                 .addStatement(
                         "return value.isKnown()$W? $L$W: $L",
-                        constants.withoutFallback().toWire(CodeBlock.of("value.constant().orElseThrow()"), scope),
+                        coded.withoutFallback().toWire(CodeBlock.of("value.constant().orElseThrow()"), scope),
                         unknown())
                 .build();
         return CodeBlock.of("$N($L)", scope.method(methodName("ToWire"), wireType(), javaType, body), value);
     }
 
     private CodeBlock unknown() {
-        if (!wireType().isPrimitive()) {
-            return CodeBlock.of("$T.unknownName(value)", CodeScope.CONVERSIONS);
-        }
         return wireType().equals(TypeName.INT)
                 ? CodeBlock.of("$T.unknownCode(value, $L)", CodeScope.CONVERSIONS, Integer.SIZE)
                 : CodeBlock.of(
@@ -47,8 +47,11 @@ public record OpenEnumConversion(TypeName javaType, ConstantConversion constants
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
+        if (!(constants instanceof CodedConversion coded)) {
+            return CodeBlock.of("$L.openFromName($L)", scope.enumCodec((NamedEnumConversion) constants), wire);
+        }
         CodeBlock body = CodeBlock.builder()
-                .addStatement("$T constant = $L", constants.javaType(), constants.find(CodeBlock.of("value"), scope))
+                .addStatement("$T constant = $L", constants.javaType(), coded.find(CodeBlock.of("value"), scope))
                 .addStatement("return constant == null ? $1T.unknown(value) : $1T.of(constant)", OPEN_ENUM)
                 .build();
         return CodeBlock.of("$N($L)", scope.method(methodName("FromWire"), javaType, wireType(), body), wire);

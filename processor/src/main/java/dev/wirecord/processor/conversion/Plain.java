@@ -31,6 +31,11 @@ public record Plain(TypeName javaType, LogicalType logicalType) implements Conve
     }
 
     @Override
+    public boolean isIdentity() {
+        return true;
+    }
+
+    @Override
     public boolean acceptsAllValues() {
         return true;
     }

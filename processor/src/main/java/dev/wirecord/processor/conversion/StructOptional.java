@@ -1,22 +1,62 @@
 package dev.wirecord.processor.conversion;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
+import java.util.Optional;
 
-/** An optional of a type that Kafka has no null for, as the nullable synthetic struct {@code {Value}}. */
-public record StructOptional(TypeName javaType, ClassName wireType, Conversion inner) implements OptionalConversion {
+/**
+ * An optional of a type that Kafka has no null for, as the nullable synthetic struct {@code {Value}}. The runtime reads
+ * and writes the struct as a boxed scalar, or as the value itself if it has methods for that type.
+ *
+ * @param hasInferredType whether the value has its usual Kafka type, and not one that the field specifies
+ */
+public record StructOptional(TypeName javaType, Conversion inner, boolean hasInferredType)
+        implements OptionalConversion, DirectStruct {
+
+    /** Returns the type's name in the methods of {@code ScalarStructs}, if those convert the value themselves. */
+    public Optional<String> convertedByRuntime() {
+        return hasInferredType ? unboxed().nameInRuntime() : Optional.empty();
+    }
+
+    private Conversion unboxed() {
+        return inner instanceof BoxedConversion boxed ? boxed.primitive() : inner;
+    }
+
+    /** Returns what is left to convert of a present value. */
+    private Conversion remaining() {
+        return convertedByRuntime().isPresent() ? new Plain(inner.javaType()) : unboxed();
+    }
+
+    @Override
+    public TypeName wireType() {
+        return remaining().wireType().box();
+    }
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        return CodeBlock.of("$L ? null$W: new $T($L)", isEmpty(value), wireType, presentToWire(value, scope));
+        return new NullableOptional(javaType, remaining()).toWire(value, scope);
     }
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        return emptyOr(CodeBlock.of("$L == null", wire), CodeBlock.of("$L.value()", wire), scope);
+        return new NullableOptional(javaType, remaining()).fromWire(wire, scope);
+    }
+
+    @Override
+    public boolean isIdentity() {
+        return isNullWhenEmpty() && remaining().isIdentity();
+    }
+
+    @Override
+    public boolean acceptsAllValues() {
+        return remaining().acceptsAllValues();
+    }
+
+    @Override
+    public boolean acceptsAllWireValues() {
+        return remaining().acceptsAllWireValues();
     }
 
     @Override

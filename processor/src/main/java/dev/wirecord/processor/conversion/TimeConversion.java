@@ -9,6 +9,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Optional;
 
 /** {@code Instant} and {@code Duration} as int64 milliseconds, and {@code LocalDate} as int32 days. */
 public enum TimeConversion implements Conversion {
@@ -82,6 +83,11 @@ public enum TimeConversion implements Conversion {
             throw new IllegalArgumentException("the wire value has whole milliseconds");
         }
         return millis;
+    }
+
+    @Override
+    public Optional<String> nameInRuntime() {
+        return Optional.of(type.getSimpleName() + (this == DATE ? "" : "Millis"));
     }
 
     @Override

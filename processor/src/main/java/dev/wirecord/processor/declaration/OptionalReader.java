@@ -42,7 +42,7 @@ final class OptionalReader {
         JavaType struct = synthetic.struct(
                 use.name() + "Value", use, List.of(synthetic.field("value", value.wireSide(), use, "")));
         use.markScalarAttributesMoved();
-        return struct.convertedBy(new StructOptional(name, struct.struct().className(), value.conversion()));
+        return struct.convertedBy(new StructOptional(name, value.conversion(), scalar(value) == value.scalar()));
     }
 
     private JavaType sentinel(TypeName name, JavaType value) {

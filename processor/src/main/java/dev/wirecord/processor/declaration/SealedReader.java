@@ -27,7 +27,7 @@ import javax.lang.model.type.DeclaredType;
 /** Reads a sealed interface of records, and declares the struct that has a tagged field for each. */
 final class SealedReader {
 
-    // A constructor has at most 254 parameters, and unknown cases take one.
+    // Keeps the switch over the cases below the 8,000 bytes above which HotSpot does not compile a method.
     private static final int MAX_CASES = 253;
 
     private final ReadContext context;
@@ -67,10 +67,7 @@ final class SealedReader {
                 ""));
         JavaType struct = synthetic.struct(name.simpleName(), use, fields);
         return struct.convertedBy(new SealedConversion(
-                name,
-                struct.struct().className(),
-                cases,
-                table.fallback().map(SealedReader::fallback).orElse(null)));
+                name, cases, table.fallback().map(SealedReader::fallback).orElse(null)));
     }
 
     private static SealedConversion.Case fallback(TypeElement record) {

@@ -19,7 +19,7 @@ import javax.lang.model.element.TypeElement;
  * @param components all components in order, {@code TaggedFields} among them
  * @param retired the components of its {@code @KafkaRetired} records
  * @param about the documentation of the record
- * @param synthetic whether the processor made the struct for a Java type; its record is private to the codec
+ * @param synthetic whether the processor made the struct for a Java type; its record, if any, is private to the codec
  */
 public record StructDeclaration(
         TypeElement element,

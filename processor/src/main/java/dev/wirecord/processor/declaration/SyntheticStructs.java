@@ -91,7 +91,7 @@ final class SyntheticStructs {
                                     use.part(""),
                                     "The number is Unscaled times 10 to the power of -Scale."),
                             field("unscaled", unscaled, use.part(""), "Big-endian two's complement; empty for zero.")));
-            return struct.convertedBy(new DecimalConversion(struct.struct().className()));
+            return struct.convertedBy(new DecimalConversion());
         });
     }
 

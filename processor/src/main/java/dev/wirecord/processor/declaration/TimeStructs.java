@@ -16,8 +16,7 @@ final class TimeStructs {
     static JavaType read(Form form, TypeUse use, SyntheticStructs synthetic) {
         return synthetic.shared(form.type(), () -> {
             JavaType struct = synthetic.struct(form.type().simpleName(), use, fields(form, use.part(""), synthetic));
-            return struct.convertedBy(
-                    new TimeStructConversion(form, struct.struct().className()));
+            return struct.convertedBy(new TimeStructConversion(form));
         });
     }
 

@@ -1,12 +1,10 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.conversion.CodeScope;
-import dev.wirecord.processor.conversion.DecimalConversion;
 import dev.wirecord.processor.conversion.OptionalConversion;
 import dev.wirecord.processor.conversion.TextConversion;
 import dev.wirecord.processor.conversion.UserConversion;
@@ -16,8 +14,6 @@ import dev.wirecord.processor.model.StructModel;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +21,7 @@ import java.util.stream.Stream;
  * gets methods that name it if its conversion fails.
  *
  * <p>All fields of a struct are converted before its first byte is written, and after its last byte is read. The runtime
- * relies on this to find the field path.
+ * relies on this to find the field path. Values that the runtime reads and writes itself need no conversion.
  */
 final class Accessors {
 
@@ -33,6 +29,7 @@ final class Accessors {
 
     private final MethodNames names;
     private final IdentityHashMap<FieldModel, StructModel> owners = new IdentityHashMap<>();
+    private final EnumFields enums;
     private final HelperMethods fieldMethods;
     private final HelperMethods typeMethods;
 
@@ -41,6 +38,7 @@ final class Accessors {
         this.fieldMethods = new HelperMethods(names.reservedMethods());
         this.typeMethods = new HelperMethods(fieldMethods);
         message.structs().forEach(struct -> struct.fields().forEach(field -> owners.put(field, struct)));
+        this.enums = new EnumFields(message, typeMethods);
     }
 
     /** Returns the field's name in error paths. It comes from the schema, because failed reads know no components. */
@@ -66,7 +64,20 @@ final class Accessors {
 
     /** Returns the value that a write method encodes: the component, or the variable that {@link #convert} declared. */
     CodeBlock wireValue(String record, FieldModel field) {
-        return field.isConverted() ? CodeBlock.of("$N", wireVariable(record, field)) : javaValue(record, field);
+        if (hasWireVariable(field)) {
+            return CodeBlock.of("$N", wireVariable(record, field));
+        }
+        CodeBlock value = javaValue(record, field);
+        return enums.find(field).map(each -> each.fromComponent(value)).orElse(value);
+    }
+
+    private boolean hasWireVariable(FieldModel field) {
+        return !field.conversion().isIdentity() && enums.find(field).isEmpty();
+    }
+
+    /** Returns the constructor argument for the variable that a field has been read into. */
+    CodeBlock argument(FieldModel field, CodeBlock read) {
+        return enums.find(field).map(each -> each.toComponent(read)).orElseGet(() -> fromWire(field, read));
     }
 
     private static String wireVariable(String record, FieldModel field) {
@@ -77,7 +88,7 @@ final class Accessors {
     /** Declares the wire values of a struct's converted fields. A value that the version drops is not converted. */
     void convert(StructModel struct, MethodBody body) {
         String record = names.variable(struct);
-        body.forEach(struct.fields().stream().filter(FieldModel::isConverted).toList(), field -> {
+        body.forEach(struct.fields().stream().filter(this::hasWireVariable).toList(), field -> {
             VersionBranch branch =
                     body.branch(version -> CodeBlock.of(field.schema().isPresent(version) ? "present" : ""));
             branch.groups().stream().filter(group -> !group.code().isEmpty()).forEach(group -> {
@@ -93,6 +104,9 @@ final class Accessors {
 
     /** Returns the wire value of a converted field. */
     CodeBlock toWire(FieldModel field, CodeBlock value) {
+        if (field.conversion().isIdentity()) {
+            return value;
+        }
         // A null that the field does not allow is rejected by the conversion's NullPointerException.
         boolean isTotal =
                 field.conversion().acceptsAllValues() && (field.javaType().isPrimitive() || canBeNull(field));
@@ -106,8 +120,8 @@ final class Accessors {
     }
 
     /** Returns the constructor argument for a wire value. */
-    CodeBlock fromWire(FieldModel field, CodeBlock wire) {
-        return field.isConverted()
+    private CodeBlock fromWire(FieldModel field, CodeBlock wire) {
+        return !field.conversion().isIdentity()
                 ? call(
                         "decode",
                         field,
@@ -124,7 +138,7 @@ final class Accessors {
     /** Returns the constructor argument for a field that is absent. */
     CodeBlock defaultArgument(StructModel owner, FieldModel field) {
         CodeBlock wire = Defaults.value(field);
-        return field.isConverted() ? fromWire(field, wire) : Defaults.argument(owner, field, wire);
+        return field.conversion().isIdentity() ? Defaults.argument(owner, field, wire) : fromWire(field, wire);
     }
 
     private CodeBlock converting(FieldModel field, CodeBlock converted, boolean isTotal) {
@@ -152,14 +166,12 @@ final class Accessors {
         if (field.isJavaNullByDefault()) {
             return CodeBlock.of("$L == null", value);
         }
-        if (!field.isConverted()) {
+        if (field.conversion().isIdentity()) {
             return Defaults.isDefault(field, value);
         }
         CodeBlock matches;
         if (field.conversion() instanceof ArrayConversion) {
             matches = CodeBlock.of("$L.length == 0", value);
-        } else if (field.conversion() instanceof DecimalConversion) {
-            matches = CodeBlock.of("$1L.signum() == 0 && $1L.scale() == 0", value);
         } else if (field.conversion() instanceof OptionalConversion
                 || field.conversion() instanceof TextConversion
                 || (field.isArray() && !(field.conversion() instanceof UserConversion))) {
@@ -211,17 +223,14 @@ final class Accessors {
         return conversion.unwrap(value, typeMethods);
     }
 
-    /** Returns the {@code EnumNames} constant of a field that is one enum name on the wire. */
-    Optional<CodeBlock> enumNames(FieldModel field) {
-        Set<String> constants = field.conversion().logicalType().names();
-        return field.isArray() || field.struct() != null || constants.isEmpty()
-                ? Optional.empty()
-                : Optional.of(typeMethods.enumNames(constants));
+    /** Returns the fields that are enum names. */
+    EnumFields enums() {
+        return enums;
     }
 
     /** Returns the constants that the emitted expressions use. */
-    List<FieldSpec> fields() {
-        return typeMethods.fields();
+    LookupTables tables() {
+        return typeMethods.tables();
     }
 
     /** Returns the methods that the emitted expressions call. */

@@ -7,6 +7,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.model.CodecFingerprint;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -15,6 +16,7 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import javax.lang.model.element.Modifier;
 
@@ -69,7 +71,7 @@ public final class CodecEmitter {
                 .addMethods(int32Lists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(accessors.methods())
-                .addFields(accessors.fields())
+                .addFields(accessors.tables().fields())
                 .addTypes(SyntheticRecordEmitter.emit(message))
                 .addMethod(SchemaEmitter.emit(message));
     }
@@ -182,7 +184,7 @@ public final class CodecEmitter {
         if (versions.isEmpty()) {
             return List.of();
         }
-        MethodSpec require = representable.struct(
+        Optional<MethodSpec> require = representable.struct(
                 struct,
                 List.copyOf(versions),
                 struct.schema().flexible(message.schema().flexible())::contains);
@@ -192,7 +194,7 @@ public final class CodecEmitter {
                 methods.addAll(spanMethods(struct, span));
             }
         }
-        methods.add(require);
+        require.ifPresent(methods::add);
         return methods;
     }
 
@@ -203,7 +205,11 @@ public final class CodecEmitter {
         // Made last and put first: the methods for arrays call those for one struct.
         List<MethodSpec> reading = new ArrayList<>();
         List<MethodSpec> writing = new ArrayList<>();
-        if (!arrays.areAllOf(struct)) {
+        if (struct.direct() instanceof SealedConversion sealed) {
+            SealedEmitter cases = new SealedEmitter(struct, sealed, names, accessors.tables(), takers, span);
+            reading.add(cases.read());
+            writing.add(cases.write());
+        } else if (!struct.isScalar() && !arrays.areAllOf(struct)) {
             reading.add(reads.struct(struct));
             writing.add(writes.struct(struct));
         }

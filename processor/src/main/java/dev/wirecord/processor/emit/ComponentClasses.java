@@ -21,7 +21,7 @@ final class ComponentClasses {
     /** What the codec of the message says of them when it is made; nothing where its components are all primitive. */
     static CodeBlock resolve(MessageModel message) {
         ComponentClasses components = new ComponentClasses();
-        message.structs().forEach(components::add);
+        message.structs().stream().filter(struct -> !struct.isScalar()).forEach(components::add);
         if (components.classes.isEmpty()) {
             return CodeBlock.of("");
         }

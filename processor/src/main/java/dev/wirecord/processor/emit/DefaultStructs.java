@@ -55,10 +55,7 @@ final class DefaultStructs {
 
     /** Methods that make a new struct at every call. */
     List<MethodSpec> makers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
-        return all().stream()
-                .filter(struct -> !struct.synthetic())
-                .map(struct -> maker(struct, arguments))
-                .toList();
+        return all().stream().map(struct -> maker(struct, arguments)).toList();
     }
 
     /** The arrays of one element in which the methods of {@link #keepers} keep the structs. */
@@ -97,7 +94,9 @@ final class DefaultStructs {
             return isImmutable(field.struct());
         }
         // An array without elements cannot change, but a constructor may copy a collection into a mutable one.
-        return field.javaType() instanceof ArrayTypeName || field.carrier() == Carrier.VALUE;
+        return field.javaType() instanceof ArrayTypeName
+                || field.carrier() == Carrier.VALUE
+                || (field.carrier() == Carrier.STRUCT && field.struct().isScalar());
     }
 
     private MethodSpec maker(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {

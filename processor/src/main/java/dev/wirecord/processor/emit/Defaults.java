@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.IdentityStruct;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.ScalarType;
@@ -36,7 +37,10 @@ final class Defaults {
             case LIST -> CodeBlock.of("$T.of()", List.class);
             case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("new $L[0]", elementName(field.wireType()));
             case BYTE_BUFFER -> CodeBlock.of("$T.allocate(0)", ByteBuffer.class);
-            case STRUCT -> CodeBlock.of("$L()", structs.apply(field.struct()));
+            case STRUCT ->
+                field.struct().direct() instanceof IdentityStruct direct
+                        ? direct.emptyStruct()
+                        : CodeBlock.of("$L()", structs.apply(field.struct()));
             default -> Literals.of(field.schema().scalarDefault());
         };
     }
@@ -74,7 +78,10 @@ final class Defaults {
 
     /** Whether the field's default is a record, which may refuse to be made. */
     static boolean isStruct(FieldModel field) {
-        return field.struct() != null && !field.isArray() && !field.schema().isNullByDefault();
+        return field.struct() != null
+                && field.struct().direct() == null
+                && !field.isArray()
+                && !field.schema().isNullByDefault();
     }
 
     /** A condition that holds when {@code value} is the field's default. No value, null included, makes it fail. */
@@ -86,7 +93,10 @@ final class Defaults {
             case LIST -> CodeBlock.of("$1L != null && $1L.isEmpty()", value);
             case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("$1L != null && $1L.length == 0", value);
             case BYTE_BUFFER -> CodeBlock.of("$1L != null && !$1L.hasRemaining()", value);
-            case STRUCT -> CodeBlock.of("$L($L)", MethodNames.isDefault(field.struct()), value);
+            case STRUCT ->
+                field.struct().direct() instanceof IdentityStruct direct
+                        ? direct.isEmptyStruct(value)
+                        : CodeBlock.of("$L($L)", MethodNames.isDefault(field.struct()), value);
             default -> Comparisons.isEqual(value, field.schema().scalarDefault());
         };
     }
@@ -100,7 +110,7 @@ final class Defaults {
             case LIST -> CodeBlock.of("$1L == null || !$1L.isEmpty()", value);
             case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("$1L == null || $1L.length != 0", value);
             case BYTE_BUFFER -> CodeBlock.of("$1L == null || $1L.hasRemaining()", value);
-            case STRUCT -> CodeBlock.of("!$L($L)", MethodNames.isDefault(field.struct()), value);
+            case STRUCT -> CodeBlock.of(isStruct(field) ? "!$L" : "!($L)", isDefault(field, value));
             default -> isSetScalar(field, value);
         };
     }

@@ -1,10 +1,10 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.CodeScope;
+import dev.wirecord.processor.conversion.NamedEnumConversion;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ final class HelperMethods implements CodeScope {
 
     private final Map<String, MethodSpec> methods = new LinkedHashMap<>();
     private final Set<String> taken;
-    private final EnumTables enumTables = new EnumTables();
+    private final LookupTables tables = new LookupTables();
 
     /** Creates an empty collection whose methods avoid the {@code reserved} names. */
     HelperMethods(Collection<String> reserved) {
@@ -55,8 +55,8 @@ final class HelperMethods implements CodeScope {
     }
 
     @Override
-    public CodeBlock enumNames(Collection<String> names) {
-        return enumTables.of(names);
+    public CodeBlock enumCodec(NamedEnumConversion constants) {
+        return tables.codec(constants);
     }
 
     @Override
@@ -74,8 +74,8 @@ final class HelperMethods implements CodeScope {
     }
 
     /** Returns the constants that the methods use. */
-    List<FieldSpec> fields() {
-        return enumTables.fields();
+    LookupTables tables() {
+        return tables;
     }
 
     /** Emits {@code body} with a handler for the unchecked exception {@code e}. */

@@ -21,7 +21,7 @@ final class LocalNames {
         scope = new UniqueNames(
                 Stream.concat(TAKEN.stream(), struct.components().stream()).toList(), "Value");
         for (String component : struct.components()) {
-            boolean clashes = TAKEN.contains(component) || component.startsWith(EnumTables.PREFIX);
+            boolean clashes = TAKEN.contains(component) || LookupTables.isReserved(component);
             byComponent.put(component, clashes ? scope.claim(component) : component);
         }
     }

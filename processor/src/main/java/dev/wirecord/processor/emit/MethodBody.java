@@ -29,6 +29,7 @@ final class MethodBody {
     private final SplitMethod split;
     private CodeBlock.Builder code = CodeBlock.builder();
     private boolean usesVersion;
+    private int size;
 
     /**
      * Begins a body.
@@ -108,14 +109,25 @@ final class MethodBody {
 
     void statement(String format, Object... args) {
         code.addStatement(format, args);
+        size++;
     }
 
     void add(CodeBlock block) {
         code.add(block);
+        size += block.isEmpty() ? 0 : 1;
+    }
+
+    /** Returns a number that grows whenever a statement is added. */
+    int size() {
+        return size;
     }
 
     void begin(String format, Object... args) {
         code.beginControlFlow(format, args);
+    }
+
+    void next(String format, Object... args) {
+        code.nextControlFlow(format, args);
     }
 
     void end() {

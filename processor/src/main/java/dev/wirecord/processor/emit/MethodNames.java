@@ -51,9 +51,9 @@ final class MethodNames {
     }
 
     /** The method for arrays whose length is compact or not; only one that differs from the message has a word for it. */
-    String writeArray(StructModel struct, VersionSpan span, boolean compact) {
-        String difference = compact == span.flexible() ? "" : "Classic";
-        return "write" + arrayParts.get(struct) + span.suffix(struct) + difference;
+    String writeArray(StructModel struct, VersionSpan span, ArrayForm form) {
+        String difference = form.compact() == span.flexible() ? "" : "Classic";
+        return "write" + arrayParts.get(struct) + span.suffix(struct) + difference + (form.sorted() ? "Sorted" : "");
     }
 
     /** Returns the name from which the runtime's {@code FieldFinder} takes the struct's name in a stack trace. */
@@ -117,7 +117,7 @@ final class MethodNames {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static String upperUnderscore(String name) {
+    static String upperUnderscore(String name) {
         return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
     }
 }

@@ -13,6 +13,7 @@ import dev.wirecord.processor.conversion.StructSetConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -149,17 +150,21 @@ final class NestedStructs {
     private CodeBlock cases(SealedConversion sealed, StructModel union, CodeBlock value) {
         String local = local("union");
         CodeBlock.Builder code = CodeBlock.builder().addStatement("var $N = $L", local, value);
-        for (FieldModel field : union.fields()) {
-            if (checks.isChecked(field.struct())) {
-                String name = local("known");
-                code.beginControlFlow(
-                                "if ($N instanceof $T $N)",
-                                local,
-                                field.struct().className(),
-                                name)
-                        .add(checkRecord(field.struct(), CodeBlock.of("$N", name)))
+        List<FieldModel> checked = union.fields().stream()
+                .filter(field -> checks.isChecked(field.struct()))
+                .toList();
+        if (!checked.isEmpty()) {
+            code.beginControlFlow(
+                    "switch ($L.codeOf($N))",
+                    accessors.tables().cases(sealed, union.schema().name()),
+                    local);
+            for (FieldModel field : checked) {
+                CodeBlock known = CodeBlock.of("($T) $N", field.struct().className(), local);
+                code.beginControlFlow("case $L ->", field.schema().tag())
+                        .add(checkRecord(field.struct(), known))
                         .endControlFlow();
             }
+            code.add("default -> {}\n").endControlFlow();
         }
         SealedConversion.Case fallback = sealed.fallback();
         if (fallback != null) {

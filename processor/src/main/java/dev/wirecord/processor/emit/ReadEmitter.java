@@ -1,10 +1,8 @@
 package dev.wirecord.processor.emit;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
@@ -12,8 +10,6 @@ import dev.wirecord.schema.FieldSchema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 
 /** Emits the methods that read a struct, or an array of it, in the versions of one span. */
 final class ReadEmitter {
@@ -26,6 +22,7 @@ final class ReadEmitter {
     private final MethodBody.VersionTakers takers;
     private final VersionSpan span;
     private final StructArrays arrays;
+    private final ValueReads values;
 
     ReadEmitter(
             MethodNames names,
@@ -38,6 +35,7 @@ final class ReadEmitter {
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
+        this.values = new ValueReads(names, accessors.enums(), span, arrays);
     }
 
     /** The method that reads one struct. */
@@ -66,7 +64,7 @@ final class ReadEmitter {
                 },
                 () -> run.end(body));
         if (span.isFlexible(struct)) {
-            new TaggedReadEmitter(this, struct, span, locals).emit(body, run, arguments);
+            new TaggedReadEmitter(this, values, struct, span, locals).emit(body, run, arguments);
         } else {
             run.end(body);
             if (struct.keepsTaggedFields()) {
@@ -82,7 +80,7 @@ final class ReadEmitter {
      */
     MethodSpec array(StructModel struct) {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
-        ClassName type = struct.className();
+        TypeName type = struct.valueType();
         boolean nullable = arrays.areNullable(struct);
         body.begin(nullable ? "if (length <= 0)" : "if (length == 0)");
         body.statement(nullable ? "return length < 0 ? null : $T.of()" : "return $T.of()", List.class);
@@ -90,8 +88,7 @@ final class ReadEmitter {
         body.statement("$1T[] elements =$Wnew $1T[length]", type);
         body.begin("for (int i = 0; i < length; i++)");
         body.statement(
-                "elements[i] = $L",
-                arrays.areAllOf(struct) ? instance(struct, body) : body.call(names.read(struct, span), "in"));
+                "elements[i] = $L", arrays.areAllOf(struct) ? instance(struct, body) : values.call(struct, body));
         body.end();
         body.statement("return $T.wrap(elements)", RuntimeNames.OBJECT_LIST);
         return body.toMethod(
@@ -112,13 +109,20 @@ final class ReadEmitter {
         } else if (!tagged) {
             return accessors.defaultArgument(struct, field);
         }
-        return accessors.fromWire(
+        return accessors.argument(
                 field, tagged && Defaults.isStruct(field) ? orDefault(field, local, struct, locals) : local);
     }
 
+    /** Returns the type of the variable that a field is read into. */
+    TypeName type(FieldModel field) {
+        return accessors.enums().find(field).map(EnumField::type).orElseGet(field::wireType);
+    }
+
     /** What a local variable holds until its field is read. The default of a struct is made when it is sure to be needed. */
-    static CodeBlock initialValue(FieldModel field, boolean tagged) {
-        return tagged && Defaults.isStruct(field) ? CodeBlock.of("null") : Defaults.value(field);
+    CodeBlock initialValue(FieldModel field, boolean tagged) {
+        return tagged && Defaults.isStruct(field)
+                ? CodeBlock.of("null")
+                : accessors.enums().defaultValue(field).orElseGet(() -> Defaults.value(field));
     }
 
     /** A struct that may have been in the tag section, or its default. */
@@ -137,14 +141,12 @@ final class ReadEmitter {
     /** Reads a field at its place into a local variable, which gets another value in versions that lack the field there. */
     private void positional(FieldModel field, StructModel owner, String local, CodeBlock other, MethodBody body) {
         FieldSchema schema = field.schema();
-        VersionBranch branch =
-                body.branch(version -> schema.isPositional(version) ? value(field, owner, version, body) : other);
+        VersionBranch branch = body.branch(
+                version -> schema.isPositional(version) ? values.positional(field, owner, version, body) : other);
         List<VersionBranch.Group> groups = branch.groups();
         if (branch.isUniform()) {
             body.statement(
-                    "$L =$W$L",
-                    body.variable(field.wireType(), local),
-                    groups.get(0).code());
+                    "$L =$W$L", body.variable(type(field), local), groups.get(0).code());
         } else if (groups.size() == 2) {
             int first = groups.get(1).code().equals(other) ? 0 : 1;
             VersionBranch.Group chosen = groups.get(first);
@@ -153,21 +155,21 @@ final class ReadEmitter {
             boolean isLong = either.toString().length() > MAX_CONDITIONAL;
             body.statement(
                     isLong ? "$L = $L\n? $L\n: $L" : "$L = $L ? $L : $L",
-                    body.variable(field.wireType(), local),
+                    body.variable(type(field), local),
                     chosen.condition(),
                     operand(chosen.code()),
                     last);
         } else if (Defaults.isStruct(field)) {
-            body.declare(field.wireType(), local);
+            body.declare(type(field), local);
             body.add(body.branch(version -> CodeBlock.of(
                             "$L = $L;\n",
                             local,
-                            schema.isPositional(version) ? value(field, owner, version, body) : other))
+                            schema.isPositional(version) ? values.positional(field, owner, version, body) : other))
                     .toStatements());
         } else {
-            body.statement("$L = $L", body.variable(field.wireType(), local), other);
+            body.statement("$L = $L", body.variable(type(field), local), other);
             body.add(body.branch(version -> schema.isPositional(version)
-                            ? CodeBlock.of("$L = $L;\n", local, value(field, owner, version, body))
+                            ? CodeBlock.of("$L = $L;\n", local, values.positional(field, owner, version, body))
                             : CodeBlock.of(""))
                     .toStatements());
         }
@@ -176,68 +178,5 @@ final class ReadEmitter {
     /** An expression as a part of a conditional one. */
     private static CodeBlock operand(CodeBlock code) {
         return code.toString().contains(" ? ") ? CodeBlock.of("($L)", code) : code;
-    }
-
-    /** An expression that reads the field at its place in {@code version}. */
-    private CodeBlock value(FieldModel field, StructModel owner, int version, MethodBody body) {
-        boolean nullable = field.schema().isNullable(version);
-        if (field.carrier() == Carrier.STRUCT && nullable) {
-            return CodeBlock.of("in.readStructMarker() ? $L : null", struct(field, body));
-        }
-        return encoded(field, Encodings.isCompact(field, owner, span, version), nullable, body);
-    }
-
-    /** An expression that reads the field as the payload of a tagged field. */
-    CodeBlock taggedValue(FieldModel field, int version, MethodBody body) {
-        boolean nullable = field.schema().isNullable(version);
-        if (field.carrier() == Carrier.STRUCT && nullable) {
-            return CodeBlock.of("in.readTaggedStructMarker() ? $L : null", struct(field, body));
-        }
-        return encoded(field, true, nullable, body);
-    }
-
-    private CodeBlock struct(FieldModel field, MethodBody body) {
-        return body.call(names.read(field.struct(), span), "in");
-    }
-
-    private CodeBlock encoded(FieldModel field, boolean compact, boolean nullable, MethodBody body) {
-        if (field.struct() == null) {
-            return (compact ? accessors.enumNames(field) : Optional.<CodeBlock>empty())
-                    .map(table -> CodeBlock.of("$L.read$L(in)", table, Encodings.prefix(false, nullable)))
-                    .orElseGet(() -> scalars(field, compact, nullable));
-        }
-        return field.isArray() ? structs(field, Encodings.prefix(compact, nullable), body) : struct(field, body);
-    }
-
-    /** Returns an expression that reads a field without a struct. */
-    static CodeBlock scalars(FieldModel field, boolean compact, boolean nullable) {
-        String prefix = Encodings.prefix(compact, nullable);
-        if (field.isArray()) {
-            return CodeBlock.of(
-                    "$T.read$L(in, in.read$LArrayLength())",
-                    RuntimeNames.ARRAY_READER,
-                    Encodings.elements(field, compact),
-                    prefix);
-        }
-        return switch (field.carrier()) {
-            case BYTE_BUFFER -> CodeBlock.of("in.readByteBuffer(in.read$LBytesLength())", prefix);
-            case BYTE_ARRAY -> CodeBlock.of("in.readByteArray(in.read$LBytesLength())", prefix);
-            case RECORDS -> CodeBlock.of("in.readRecords(in.read$LBytesLength())", prefix);
-            default ->
-                CodeBlock.of(
-                        "in.read$L$L()",
-                        field.scalar().isFixedSize() ? "" : prefix,
-                        Encodings.typeName(field.scalar()));
-        };
-    }
-
-    private CodeBlock structs(FieldModel field, String prefix, MethodBody body) {
-        StructModel struct = field.struct();
-        CodeBlock list = body.call(names.readArray(struct, span), "in", arrays.readLength(struct, prefix));
-        // Not null at this point, for tools that read @Nullable on what the method returns for other fields.
-        boolean isForOthers = arrays.type(struct).isAnnotated()
-                && !field.javaType().isAnnotated()
-                && field.schema().nullable().isNone();
-        return isForOthers ? CodeBlock.of("$T.requireNonNull($L)", Objects.class, list) : list;
     }
 }

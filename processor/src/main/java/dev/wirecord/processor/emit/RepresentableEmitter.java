@@ -10,6 +10,7 @@ import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.FieldSchema;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -29,6 +30,7 @@ final class RepresentableEmitter {
     private final Accessors accessors;
     private final MethodBody.VersionTakers takers;
     private final boolean isRequest;
+    private final Set<String> emitted = new HashSet<>();
     private final Set<String> outputTakers = new HashSet<>();
 
     /**
@@ -43,22 +45,36 @@ final class RepresentableEmitter {
         this.isRequest = isRequest;
     }
 
-    /** A call of the method for a struct, which has been emitted. */
-    CodeBlock call(StructModel struct, String variable, MethodBody body) {
+    /** Emits the checks of a struct, after {@link #struct} has been called for it. */
+    void check(StructModel struct, String variable, MethodBody body) {
         String method = name(struct);
-        return outputTakers.contains(method) ? body.call(method, "out", variable) : body.call(method, variable);
+        if (emitted.contains(method)) {
+            body.statement(
+                    "$L",
+                    outputTakers.contains(method) ? body.call(method, "out", variable) : body.call(method, variable));
+        } else if (!struct.synthetic()) {
+            refuseNullStruct(struct, variable, body);
+        }
+    }
+
+    private static void refuseNullStruct(StructModel struct, String variable, MethodBody body) {
+        body.statement("requireNonNull($N, $S)", variable, struct.schema().name());
     }
 
     /**
-     * The method for one struct.
+     * Returns the method for one struct; empty if it would only reject a null struct, or repeat the checks of a conversion.
      *
      * @param versions the versions in which the struct occurs
      * @param isFlexible whether a version has tag sections
      */
-    MethodSpec struct(StructModel struct, List<Integer> versions, IntPredicate isFlexible) {
+    Optional<MethodSpec> struct(StructModel struct, List<Integer> versions, IntPredicate isFlexible) {
+        if (struct.synthetic()) {
+            return Optional.empty();
+        }
         MethodBody body = new MethodBody(takers, versions, struct, SplitMethod.Result.NONE);
         String parameter = names.variable(struct);
-        body.statement("requireNonNull($N, $S)", parameter, struct.schema().name());
+        refuseNullStruct(struct, parameter, body);
+        int withoutFields = body.size();
         boolean looksForNulls = looksForNulls(struct);
         if (looksForNulls) {
             body.begin("if (out.looksForNulls())");
@@ -70,7 +86,7 @@ final class RepresentableEmitter {
         }
         body.forEach(struct.fields(), field -> {
             CodeBlock value = accessors.javaValue(parameter, field);
-            if (!isUsed(field)) {
+            if (!isUsed(field) && !field.isSelf()) {
                 refuseNull(field, value, body);
             }
             refuseAbsent(field, value, body);
@@ -82,6 +98,10 @@ final class RepresentableEmitter {
                     version -> isFlexible.test(version) ? CodeBlock.of("") : CodeBlock.of("!$L.isEmpty()", value),
                     CodeBlock.of("$T.taggedFieldsNotInVersion($S)", RuntimeNames.UNSUPPORTED_VERSION, TAG_SECTION));
         }
+        if (body.size() == withoutFields) {
+            return Optional.empty();
+        }
+        emitted.add(name(struct));
         MethodSpec method;
         if (looksForNulls || refusesDrops) {
             outputTakers.add(name(struct));
@@ -90,9 +110,9 @@ final class RepresentableEmitter {
         } else {
             method = body.toMethod(name(struct), TypeName.VOID, struct.className(), parameter);
         }
-        return method.toBuilder()
+        return Optional.of(method.toBuilder()
                 .addJavadoc("Refuses what the version cannot carry, rather than dropping it.\n")
-                .build();
+                .build());
     }
 
     private String name(StructModel struct) {

@@ -35,7 +35,7 @@ final class RetiredEmitter {
         boolean compact = Encodings.isCompact(field, owner, span, version);
         StructModel struct = field.struct();
         if (struct == null) {
-            return code.addStatement(ReadEmitter.scalars(field, compact, nullable))
+            return code.addStatement(ValueReads.scalars(field, compact, nullable))
                     .build();
         }
         if (field.isArray()) {
@@ -66,7 +66,7 @@ final class RetiredEmitter {
         if (field.isArray() || field.scalar() == ScalarType.BYTES || field.scalar() == ScalarType.RECORDS) {
             code.addStatement("at = out.put$LLength(at, $L)", Encodings.prefix(compact, false), isNull ? -1 : 0);
         } else if (field.struct() == null) {
-            code.addStatement("at = out.put$L(at, $L)", WriteEmitter.scalar(field, compact), Defaults.value(field));
+            code.addStatement("at = out.put$L(at, $L)", ValueWrites.scalar(field, compact), Defaults.value(field));
         } else {
             if (schema.isNullable(version)) {
                 code.addStatement("at = out.putStructMarker(at, $L)", !isNull);

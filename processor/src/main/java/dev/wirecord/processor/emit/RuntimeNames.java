@@ -11,6 +11,9 @@ final class RuntimeNames {
     static final ClassName CODEC_ENTRIES = codec("CodecEntries");
     static final ClassName CODEC_ENTRY = codec("CodecEntry");
 
+    static final ClassName SCALAR_STRUCTS = codec("ScalarStructs");
+    static final ClassName ENUM_CODEC = codec("EnumCodec");
+    static final ClassName SEALED_CASES = codec("SealedCases");
     static final ClassName INPUT = io("Input");
     static final ClassName OUTPUT = io("Output");
     static final ClassName BIG_ENDIAN = io("BigEndian");

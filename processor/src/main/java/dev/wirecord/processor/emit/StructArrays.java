@@ -35,7 +35,10 @@ final class StructArrays {
      * struct is too large for that.
      */
     boolean areAllOf(StructModel struct) {
-        return existOf(struct) && !struct.isWide() && fields(struct).stream().allMatch(FieldModel::isArray);
+        return existOf(struct)
+                && struct.direct() == null
+                && !struct.isWide()
+                && fields(struct).stream().allMatch(FieldModel::isArray);
     }
 
     /** Returns the forms that arrays of the struct have. */
@@ -57,7 +60,7 @@ final class StructArrays {
     /** The type that their methods take and return, with {@code @Nullable} where one of them has that. */
     TypeName type(StructModel struct) {
         return NullableTypes.likeOneOf(
-                arrays(struct), ParameterizedTypeName.get(ClassName.get(List.class), struct.className()));
+                arrays(struct), ParameterizedTypeName.get(ClassName.get(List.class), struct.valueType()));
     }
 
     /** Returns the call that reads an array's length, and checks it against the fewest bytes that an element takes. */

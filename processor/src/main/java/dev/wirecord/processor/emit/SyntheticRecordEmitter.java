@@ -11,14 +11,14 @@ import dev.wirecord.processor.model.StructModel;
 import java.util.List;
 import javax.lang.model.element.Modifier;
 
-/** Emits the private records that carry a codec's synthetic structs between its conversions and its read and write methods. */
+/** Emits the private records that carry the entries of maps between its conversions and its read and write methods. */
 final class SyntheticRecordEmitter {
 
     private SyntheticRecordEmitter() {}
 
     static List<TypeSpec> emit(MessageModel message) {
         return message.structs().stream()
-                .filter(StructModel::synthetic)
+                .filter(struct -> struct.synthetic() && struct.direct() == null)
                 .map(SyntheticRecordEmitter::record)
                 .toList();
     }
@@ -26,17 +26,12 @@ final class SyntheticRecordEmitter {
     private static TypeSpec record(StructModel struct) {
         MethodSpec.Builder components = MethodSpec.constructorBuilder();
         struct.fields().forEach(field -> components.addParameter(field.javaType(), field.component()));
-        if (struct.keepsTaggedFields()) {
-            components.addParameter(RuntimeNames.TAGGED_FIELDS, struct.taggedFields());
-        }
-        TypeSpec.Builder record = TypeSpec.recordBuilder(struct.className().simpleName())
+        return TypeSpec.recordBuilder(struct.className().simpleName())
                 .addModifiers(Modifier.PRIVATE)
-                .recordConstructor(components.build());
-        if (struct.schema().isKeyed()) {
-            record.addSuperinterface(ParameterizedTypeName.get(ClassName.get(Comparable.class), struct.className()))
-                    .addMethod(compareKeys(struct));
-        }
-        return record.build();
+                .recordConstructor(components.build())
+                .addSuperinterface(ParameterizedTypeName.get(ClassName.get(Comparable.class), struct.className()))
+                .addMethod(compareKeys(struct))
+                .build();
     }
 
     private static MethodSpec compareKeys(StructModel entry) {

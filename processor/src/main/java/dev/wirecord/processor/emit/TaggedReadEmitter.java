@@ -12,12 +12,14 @@ import java.util.Map;
 /** Emits the code that reads a struct's tag section (KIP-482). */
 final class TaggedReadEmitter {
 
-    private final ReadEmitter values;
+    private final ReadEmitter reads;
+    private final ValueReads values;
     private final StructModel struct;
     private final VersionSpan span;
     private final LocalNames locals;
 
-    TaggedReadEmitter(ReadEmitter values, StructModel struct, VersionSpan span, LocalNames locals) {
+    TaggedReadEmitter(ReadEmitter reads, ValueReads values, StructModel struct, VersionSpan span, LocalNames locals) {
+        this.reads = reads;
         this.values = values;
         this.struct = struct;
         this.span = span;
@@ -87,8 +89,8 @@ final class TaggedReadEmitter {
             if (!declared && versions.stream().anyMatch(field.schema()::isTagged)) {
                 body.statement(
                         "$L = $L",
-                        body.variable(field.wireType(), locals.of(field.component())),
-                        ReadEmitter.initialValue(field, true));
+                        body.variable(reads.type(field), locals.of(field.component())),
+                        reads.initialValue(field, true));
             }
             if (isFlagged(field)) {
                 body.statement(
@@ -105,7 +107,7 @@ final class TaggedReadEmitter {
 
     /** Whether a variable of its own says that the field has been read. */
     private boolean isFlagged(FieldModel field) {
-        return values.isNullRead(field, struct)
+        return reads.isNullRead(field, struct)
                 && span.versionsOf(struct).stream().anyMatch(field.schema()::isTagged);
     }
 
@@ -142,7 +144,7 @@ final class TaggedReadEmitter {
     private void emitCase(FieldModel field, MethodBody body) {
         int tag = field.schema().tag();
         VersionBranch branch = body.branch(version -> field.schema().isTagged(version)
-                ? CodeBlock.of("$N = $L", locals.of(field.component()), values.taggedValue(field, version, body))
+                ? CodeBlock.of("$N = $L", locals.of(field.component()), values.tagged(field, version, body))
                 : CodeBlock.of(
                         "throw in.tagNotInVersion($L, $S)", tag, field.schema().tagged()));
         List<VersionBranch.Group> groups = branch.groups();

@@ -14,12 +14,12 @@ import java.util.List;
  */
 final class TaggedWriteEmitter {
 
-    private final WriteEmitter values;
+    private final ValueWrites values;
     private final Accessors accessors;
     private final StructModel struct;
     private final String variable;
 
-    TaggedWriteEmitter(WriteEmitter values, Accessors accessors, StructModel struct, String variable) {
+    TaggedWriteEmitter(ValueWrites values, Accessors accessors, StructModel struct, String variable) {
         this.values = values;
         this.accessors = accessors;
         this.struct = struct;
@@ -89,7 +89,14 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock isWritten(FieldModel field) {
-        return hasNanDefault(field) ? CodeBlock.of("true") : Defaults.isSet(field, value(field));
+        if (hasNanDefault(field)) {
+            return CodeBlock.of("true");
+        }
+        return accessors
+                .enums()
+                .defaultValue(field)
+                .map(constant -> CodeBlock.of("$L != $L", value(field), constant))
+                .orElseGet(() -> Defaults.isSet(field, value(field)));
     }
 
     /** Returns whether the default contains NaN. Kafka always writes such a field, because NaN differs from itself. */

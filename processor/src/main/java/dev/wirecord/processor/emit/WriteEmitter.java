@@ -3,13 +3,9 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
-import dev.wirecord.schema.ScalarType;
-import java.util.Objects;
-import java.util.Optional;
 
 /** Emits the methods that write a struct, or an array of it, in the versions of one span. */
 final class WriteEmitter {
@@ -22,7 +18,7 @@ final class WriteEmitter {
     private final MethodBody.VersionTakers takers;
     private final VersionSpan span;
     private final StructArrays arrays;
-    private final Int32Lists int32Lists;
+    private final ValueWrites values;
     private final RepresentableEmitter representable;
 
     WriteEmitter(
@@ -38,7 +34,7 @@ final class WriteEmitter {
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
-        this.int32Lists = int32Lists;
+        this.values = new ValueWrites(names, accessors, span, int32Lists);
         this.representable = representable;
     }
 
@@ -52,12 +48,12 @@ final class WriteEmitter {
     /** Puts what a struct holds, and returns the expression that puts the last of it. */
     private CodeBlock fields(StructModel struct, MethodBody body) {
         String variable = names.variable(struct);
-        body.statement("$L", representable.call(struct, variable, body));
+        representable.check(struct, variable, body);
         accessors.convert(struct, body);
         FixedWriteRun run = new FixedWriteRun(span, struct, names, accessors);
         body.forEach(span.placedFields(struct), field -> field(field, struct, run, body), () -> run.end(body));
         if (span.isFlexible(struct)) {
-            return new TaggedWriteEmitter(this, accessors, struct, variable).emit(body, run);
+            return new TaggedWriteEmitter(values, accessors, struct, variable).emit(body, run);
         }
         run.end(body);
         return AT;
@@ -71,7 +67,7 @@ final class WriteEmitter {
                     .toStatements());
         } else if (!run.add(field) && span.versionsOf(struct).stream().anyMatch(field.schema()::isPositional)) {
             run.end(body);
-            body.add(body.branch(version -> positional(field, struct, version, body))
+            body.add(body.branch(version -> values.positional(field, struct, version, body))
                     .toStatements());
         }
     }
@@ -104,7 +100,7 @@ final class WriteEmitter {
             body.statement("$T $N = elements.get(i)", struct.className(), names.variable(struct));
             put(body, fields(struct, body));
         } else {
-            put(body, body.call(names.write(struct, span), "out", "at", "elements.get(i)"));
+            put(body, values.call(struct, "elements.get(i)", body));
         }
         body.end();
         if (form.sorted()) {
@@ -112,11 +108,7 @@ final class WriteEmitter {
             body.statement("$T.sortDistinct(out, $N, $N)", RuntimeNames.ARRAY_WRITER, start, bounds);
         }
         body.statement("return at");
-        return method(body, arrayMethod(struct, form), list, "array");
-    }
-
-    private String arrayMethod(StructModel struct, ArrayForm form) {
-        return names.writeArray(struct, span, form.compact()) + (form.sorted() ? "Sorted" : "");
+        return method(body, names.writeArray(struct, span, form), list, "array");
     }
 
     private static MethodSpec method(MethodBody body, String name, TypeName type, String parameter) {
@@ -125,109 +117,7 @@ final class WriteEmitter {
 
     private static void put(MethodBody body, CodeBlock place) {
         if (!place.equals(AT)) {
-            body.add(statement("at = $L", place));
+            body.statement("at = $L", place);
         }
-    }
-
-    private CodeBlock positional(FieldModel field, StructModel owner, int version, MethodBody body) {
-        if (!field.schema().isPositional(version)) {
-            return CodeBlock.of("");
-        }
-        CodeBlock value = accessors.wireValue(names.variable(owner), field);
-        if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
-            return nullableStruct("putStructMarker", field, value, body);
-        }
-        return encoded(field, value, Encodings.isCompact(field, owner, span, version), body);
-    }
-
-    /** Statements that write the field as the payload of a tagged field. */
-    CodeBlock tagged(FieldModel field, CodeBlock value, int version, MethodBody body) {
-        if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
-            return field.schema().isNullByDefault()
-                    ? presentStruct(field, value, body)
-                    : nullableStruct("putTaggedStructMarker", field, value, body);
-        }
-        return encoded(field, value, true, body);
-    }
-
-    /** A tagged field is written when it does not hold its default, so where that is null there is a struct. */
-    private CodeBlock presentStruct(FieldModel field, CodeBlock value, MethodBody body) {
-        return CodeBlock.builder()
-                .addStatement("at = out.putTaggedStructMarker(at, true)")
-                .add(struct(field, notNull(field, value), body))
-                .build();
-    }
-
-    private CodeBlock nullableStruct(String marker, FieldModel field, CodeBlock value, MethodBody body) {
-        return CodeBlock.builder()
-                .addStatement("at = out.$L(at, $L != null)", marker, value)
-                .beginControlFlow("if ($L != null)", value)
-                .add(struct(field, value, body))
-                .endControlFlow()
-                .build();
-    }
-
-    private CodeBlock struct(FieldModel field, CodeBlock value, MethodBody body) {
-        return statement("at = $L", body.call(names.write(field.struct(), span), "out", "at", value));
-    }
-
-    /** A struct that is not null at this point, for tools that read {@code @Nullable} on its type. */
-    private static CodeBlock notNull(FieldModel field, CodeBlock value) {
-        return field.javaType().isAnnotated() ? CodeBlock.of("$T.requireNonNull($L)", Objects.class, value) : value;
-    }
-
-    private CodeBlock encoded(FieldModel field, CodeBlock value, boolean compact, MethodBody body) {
-        if (field.isArray()) {
-            return field.struct() != null
-                    ? statement(
-                            "at = $L",
-                            body.call(
-                                    arrayMethod(field.struct(), new ArrayForm(compact, field.isStructSet())),
-                                    "out",
-                                    "at",
-                                    value))
-                    : array(field, value, compact);
-        }
-        Optional<CodeBlock> enumNames = compact ? accessors.enumNames(field) : Optional.empty();
-        if (enumNames.isPresent()) {
-            return statement("at = $L.put(out, at, $L)", enumNames.get(), value);
-        }
-        return switch (field.carrier()) {
-            case STRUCT -> struct(field, notNull(field, value), body);
-            case RECORDS -> statement("at = out.put$LRecords(at, $L)", Encodings.prefix(compact, false), value);
-            case BYTE_BUFFER, BYTE_ARRAY ->
-                statement("at = out.put$LBytes(at, $L)", Encodings.prefix(compact, false), value);
-            default -> statement("at = out.put$L(at, $L)", scalar(field, compact), value);
-        };
-    }
-
-    /** A string that is null in some versions has one method for all: nulls elsewhere have been refused before. */
-    static String scalar(FieldModel field, boolean compact) {
-        String type = Encodings.typeName(field.scalar());
-        boolean nullable = !field.schema().nullable().isNone();
-        return field.scalar().isFixedSize() ? type : Encodings.prefix(compact, nullable) + type;
-    }
-
-    private CodeBlock array(FieldModel field, CodeBlock value, boolean compact) {
-        String prefix = Encodings.prefix(compact, false);
-        String elements = Encodings.elements(field, compact);
-        // By far the most frequent: one method for length and elements is worth having.
-        if (elements.equals("Int32List")) {
-            return statement("at = $L", int32Lists.put(field, value, compact));
-        }
-        if (field.scalar() == ScalarType.STRING) {
-            return statement("at = $T.put$L(out, at, $L)", RuntimeNames.ARRAY_WRITER, elements, value);
-        }
-        CodeBlock length = field.carrier() == Carrier.PRIMITIVE_ARRAY
-                ? statement("at = out.put$LLength(at, $T.length($L))", prefix, RuntimeNames.ARRAY_WRITER, value)
-                : statement("at = out.put$LArrayLength(at, $L)", prefix, value);
-        return CodeBlock.builder()
-                .add(length)
-                .add(statement("at = $T.put$L(out, at, $L)", RuntimeNames.ARRAY_WRITER, elements, value))
-                .build();
-    }
-
-    private static CodeBlock statement(String format, Object... args) {
-        return CodeBlock.builder().addStatement(format, args).build();
     }
 }

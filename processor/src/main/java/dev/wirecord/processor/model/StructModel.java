@@ -1,8 +1,12 @@
 package dev.wirecord.processor.model;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.DirectStruct;
+import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.schema.StructSchema;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A struct, and the record that carries it.
@@ -15,7 +19,8 @@ import java.util.List;
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
  * @param overloaded whether arguments need exactly the components' types to select the canonical constructor
- * @param synthetic whether the struct stands for a Java type; its record is private to the codec, and has no builder
+ * @param synthetic whether the struct stands for a Java type; it has no builder, and any record is private to the codec
+ * @param direct the conversion of a synthetic struct that has no record, or null
  */
 public record StructModel(
         StructSchema schema,
@@ -26,7 +31,8 @@ public record StructModel(
         List<String> components,
         String taggedFields,
         boolean overloaded,
-        boolean synthetic) {
+        boolean synthetic,
+        @Nullable DirectStruct direct) {
 
     // C2 rejects a method that makes a call with about 55 arguments, such as that of a record's constructor.
     private static final int MAX_UNSPLIT_COMPONENTS = 50;
@@ -51,6 +57,16 @@ public record StructModel(
     /** Returns the name of a class that is generated for a record. */
     public static ClassName generatedName(ClassName className, String suffix) {
         return ClassName.get(className.packageName(), String.join("_", className.simpleNames()) + suffix);
+    }
+
+    /** Returns the type that the struct is read into and written from. */
+    public TypeName valueType() {
+        return direct == null ? className : direct.wireType();
+    }
+
+    /** Returns whether the runtime reads and writes the struct, so that a codec has no methods for it. */
+    public boolean isScalar() {
+        return direct != null && !(direct instanceof SealedConversion);
     }
 
     /** Returns whether the record has so many components that its codec methods are split into parts. */

@@ -14,7 +14,7 @@ class LocalNamesTest {
     private static LocalNames names(List<String> components) {
         ClassName name = ClassName.get("org.example", "Struct");
         return new LocalNames(new StructModel(
-                StructSchema.of("Struct"), false, name, List.of(), List.of(), components, null, false, false));
+                StructSchema.of("Struct"), false, name, List.of(), List.of(), components, null, false, false, null));
     }
 
     @Test

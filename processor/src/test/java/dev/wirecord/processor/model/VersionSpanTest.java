@@ -49,7 +49,8 @@ class VersionSpanTest {
                 List.of(),
                 null,
                 false,
-                false);
+                false,
+                null);
     }
 
     private static List<VersionSpan> spans(String versions, String flexible, StructModel body) {

@@ -55,7 +55,7 @@ class NamedEnumsTest {
     record Shift(
             DayOfWeek day,
             // The codec has a constant with this name.
-            Optional<DayOfWeek> ENUM_NAMES_1,
+            Optional<DayOfWeek> ENUM_DAY_OF_WEEK,
             OpenEnum<Color> color,
             String worker,
             @KafkaField(tag = 0, defaultValue = "MONDAY") DayOfWeek swap) {}

@@ -1,0 +1,202 @@
+package dev.wirecord.codec;
+
+import dev.wirecord.io.EnumNames;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.Output;
+import dev.wirecord.logical.Placeholders;
+import dev.wirecord.type.OpenEnum;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the constants of an enum that is encoded by name, as compact strings. Generated code uses this class;
+ * programs do not need it. Thread-safe.
+ *
+ * @param <E> the enum
+ */
+public final class EnumCodec<E extends Enum<E>> {
+
+    private final Class<E> type;
+    private final @Nullable String fallbackName;
+    private final EnumNames names;
+    private final String[] texts;
+
+    // Created on first use, because the constructor of a constant may load the codec. All of its fields are final, so a
+    // race only creates it twice.
+    private @Nullable Constants constants;
+
+    /** The constants that the enum has at run time. Its jar may be newer or older than the codec. */
+    private final class Constants {
+        /** The position of each constant's name, or -1 for one that cannot be written. */
+        final int[] indexByOrdinal;
+
+        final @Nullable E[] byIndex;
+        final @Nullable OpenEnum<E>[] openByIndex;
+        final @Nullable E fallback;
+
+        @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot create an array of a generic type.
+        Constants() {
+            E[] all = Objects.requireNonNull(type.getEnumConstants());
+            indexByOrdinal = new int[all.length];
+            byIndex = (E[]) new Enum[texts.length];
+            openByIndex = new OpenEnum[texts.length];
+            E unknown = null;
+            for (int ordinal = 0; ordinal < all.length; ordinal++) {
+                E constant = all[ordinal];
+                int index = names.indexOf(constant.name());
+                indexByOrdinal[ordinal] = index;
+                if (index >= 0) {
+                    byIndex[index] = constant;
+                    openByIndex[index] = OpenEnum.of(constant);
+                } else if (constant.name().equals(fallbackName)) {
+                    unknown = constant;
+                }
+            }
+            fallback = unknown;
+        }
+    }
+
+    private EnumCodec(Class<E> type, @Nullable String fallbackName, String[] lists) {
+        this.type = type;
+        this.fallbackName = fallbackName;
+        this.texts = String.join(",", lists).split(",", -1);
+        this.names = EnumNames.of(texts);
+    }
+
+    /**
+     * Creates the codec of an enum, without initializing the enum's class.
+     *
+     * @param fallback the name of the {@code @KafkaUnknown} constant, or null
+     * @param lists comma-separated lists of the names that can be written
+     */
+    public static <E extends Enum<E>> EnumCodec<E> of(Class<E> type, @Nullable String fallback, String... lists) {
+        return new EnumCodec<>(type, fallback, lists);
+    }
+
+    private Constants constants() {
+        Constants known = constants;
+        if (known == null) {
+            known = new Constants();
+            constants = known;
+        }
+        return known;
+    }
+
+    /** Reads a constant. */
+    public E read(Input in) {
+        int index = names.tryReadIndex(in);
+        return index >= 0 ? constant(index) : fromName(in.readCompactString());
+    }
+
+    /** Reads a constant, or null. */
+    public @Nullable E readNullable(Input in) {
+        int index = names.tryReadIndex(in);
+        if (index >= 0) {
+            return constant(index);
+        }
+        String name = in.readCompactNullableString();
+        return name == null ? null : fromName(name);
+    }
+
+    /** Reads a constant or an unknown name. */
+    public OpenEnum<E> readOpen(Input in) {
+        int index = names.tryReadIndex(in);
+        return index >= 0 ? open(index) : openFromName(in.readCompactString());
+    }
+
+    /** Reads a constant, an unknown name, or null. */
+    public @Nullable OpenEnum<E> readNullableOpen(Input in) {
+        int index = names.tryReadIndex(in);
+        if (index >= 0) {
+            return open(index);
+        }
+        String name = in.readCompactNullableString();
+        return name == null ? null : openFromName(name);
+    }
+
+    /** Returns the constant with a name, or else the fallback; rejects the name if there is none. */
+    public E fromName(String name) {
+        int index = names.indexOf(name);
+        return index >= 0 ? constant(index) : fallback(name);
+    }
+
+    /** Returns the constant with a name, or else the name as an unknown value. */
+    public OpenEnum<E> openFromName(String name) {
+        int index = names.indexOf(name);
+        return index >= 0 ? open(index) : OpenEnum.unknown(name);
+    }
+
+    private E constant(int index) {
+        E constant = constants().byIndex[index];
+        return constant != null ? constant : fallback(texts[index]);
+    }
+
+    private OpenEnum<E> open(int index) {
+        OpenEnum<E> open = constants().openByIndex[index];
+        return open != null ? open : OpenEnum.unknown(texts[index]);
+    }
+
+    private E fallback(String name) {
+        E fallback = constants().fallback;
+        if (fallback == null) {
+            throw ConversionException.atPosition(Conversions.unknownConstant(type.getSimpleName(), name));
+        }
+        return fallback;
+    }
+
+    /** Writes a constant or null, and returns the index after it. */
+    public int put(Output out, int at, @Nullable E value) {
+        if (value == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int index = indexOf(value);
+        return index >= 0 ? names.putByIndex(out, at, index) : out.putCompactString(at, toName(value));
+    }
+
+    /** Writes a constant, an unknown name or null, and returns the index after it. */
+    public int put(Output out, int at, @Nullable OpenEnum<E> value) {
+        if (value == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int index = value.isKnown() ? indexOf(value.constant().orElseThrow()) : -1;
+        return index >= 0 ? names.putByIndex(out, at, index) : out.putCompactString(at, toName(value));
+    }
+
+    /** Returns the name of a constant, and rejects one that this codec could not read. */
+    public String toName(E value) {
+        if (indexOf(value) >= 0) {
+            return value.name();
+        }
+        if (value == constants().fallback && Placeholders.areAllowed()) {
+            return Placeholders.NAME;
+        }
+        throw cannotWrite(value);
+    }
+
+    /** Returns the name of a constant or an unknown value, and rejects a constant that this codec could not read. */
+    public String toName(OpenEnum<E> value) {
+        if (!value.isKnown()) {
+            try {
+                return Conversions.unknownName(value);
+            } catch (IllegalArgumentException e) {
+                throw ConversionException.atPosition(e);
+            }
+        }
+        E constant = value.constant().orElseThrow();
+        if (indexOf(constant) < 0) {
+            throw cannotWrite(constant);
+        }
+        return constant.name();
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The table is built from the enum at run time.
+    private int indexOf(E value) {
+        return constants().indexByOrdinal[value.ordinal()];
+    }
+
+    // An enum from another jar can gain constants that this codec could not read, and that the lock has not seen.
+    private RuntimeException cannotWrite(E value) {
+        return ConversionException.atPosition(new IllegalArgumentException(type.getSimpleName() + "." + value.name()
+                + " cannot be written: it is the fallback for unknown names, or newer than the codec"));
+    }
+}
