@@ -13,6 +13,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.type.ObjectList;
 import java.util.List;
 import java.util.UUID;
 import javax.annotation.processing.Generated;
@@ -60,7 +61,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         String groupId = in.readCompactString();
         List<UUID> clients = version >= 1
                 ? ArrayReader.readUuidList(in, in.readCompactArrayLength())
-                : List.of();
+                : ObjectList.of();
         in.skipTaggedFields();
         return new DescribeQuotaRequest(groupId, clients);
     }

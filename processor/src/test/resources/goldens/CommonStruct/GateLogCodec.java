@@ -147,7 +147,7 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
 
     private static List<GateLog.Car> readCarArrayVersions0To1(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         GateLog.Car[] elements = new GateLog.Car[length];
         for (int i = 0; i < length; i++) {
@@ -170,7 +170,7 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
 
     private static List<GateLog.Car> readCarArrayVersion2(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         GateLog.Car[] elements = new GateLog.Car[length];
         for (int i = 0; i < length; i++) {

@@ -13,6 +13,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.Uuids;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
         UUID zone = version >= 1 ? in.readUuid() : new UUID(0L, 1L);
         List<String> topics = version >= 1
                 ? ArrayReader.readStringList(in, in.readArrayLength())
-                : List.of();
+                : ObjectList.of();
         List<String> hosts = version >= 1
                 ? ArrayReader.readStringList(in, in.readNullableArrayLength())
                 : null;

@@ -246,7 +246,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     private static List<QuantitiesEntryStruct> readQuantitiesEntryArrayVersions0To1(Input in,
             int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         QuantitiesEntryStruct[] elements = new QuantitiesEntryStruct[length];
         for (int i = 0; i < length; i++) {

@@ -91,7 +91,7 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
 
     private static List<AlterQuotaRequest.Entry> readEntryArrayVersion0(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         AlterQuotaRequest.Entry[] elements = new AlterQuotaRequest.Entry[length];
         for (int i = 0; i < length; i++) {
@@ -120,7 +120,7 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
 
     private static List<AlterQuotaRequest.Entry> readEntryArrayVersion1(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         AlterQuotaRequest.Entry[] elements = new AlterQuotaRequest.Entry[length];
         for (int i = 0; i < length; i++) {

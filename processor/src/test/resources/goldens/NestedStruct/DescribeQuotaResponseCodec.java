@@ -118,7 +118,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static List<DescribeQuotaResponse.Topic> readTopicArrayVersions0To1(Input in,
             int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaResponse.Topic[] elements = new DescribeQuotaResponse.Topic[length];
         for (int i = 0; i < length; i++) {
@@ -146,7 +146,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static List<DescribeQuotaResponse.Topic> readTopicArrayVersions2To3(Input in,
             int length, int version) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaResponse.Topic[] elements = new DescribeQuotaResponse.Topic[length];
         for (int i = 0; i < length; i++) {
@@ -187,7 +187,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static List<DescribeQuotaResponse.Partition> readPartitionArrayVersions0To1(Input in,
             int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaResponse.Partition[] elements = new DescribeQuotaResponse.Partition[length];
         for (int i = 0; i < length; i++) {
@@ -214,7 +214,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static List<DescribeQuotaResponse.Partition> readPartitionArrayVersions2To3(Input in,
             int length, int version) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaResponse.Partition[] elements = new DescribeQuotaResponse.Partition[length];
         for (int i = 0; i < length; i++) {

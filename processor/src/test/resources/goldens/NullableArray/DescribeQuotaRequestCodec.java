@@ -67,7 +67,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         List<String> topics = ArrayReader.readStringList(in, in.readNullableArrayLength());
         List<Integer> partitions = version >= 1
                 ? ArrayReader.readInt32List(in, in.readArrayLength())
-                : List.of();
+                : ObjectList.of();
         List<DescribeQuotaRequest.Owner> owners =
                 readOwnerArrayVersions0To1(in, in.readNullableArrayLength(2));
         return new DescribeQuotaRequest(topics, partitions, owners);
@@ -120,7 +120,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static List<DescribeQuotaRequest.Owner> readOwnerArrayVersions0To1(Input in,
             int length) {
         if (length <= 0) {
-            return length < 0 ? null : List.of();
+            return length < 0 ? null : ObjectList.of();
         }
         DescribeQuotaRequest.Owner[] elements = new DescribeQuotaRequest.Owner[length];
         for (int i = 0; i < length; i++) {
@@ -145,7 +145,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static List<DescribeQuotaRequest.Owner> readOwnerArrayVersions2To3(Input in,
             int length) {
         if (length <= 0) {
-            return length < 0 ? null : List.of();
+            return length < 0 ? null : ObjectList.of();
         }
         DescribeQuotaRequest.Owner[] elements = new DescribeQuotaRequest.Owner[length];
         for (int i = 0; i < length; i++) {

@@ -76,7 +76,7 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
                 : defaultBrokerPlace();
         List<Broker> others = version >= 2
                 ? readBrokerPlaceArrayVersions0To2(in, in.readArrayLength(4), version)
-                : List.of();
+                : ObjectList.of();
         return new MoveRequest(from, to, others);
     }
 
@@ -133,7 +133,7 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     private static List<Broker> readBrokerPlaceArrayVersions0To2(Input in, int length,
             int version) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         Broker[] elements = new Broker[length];
         for (int i = 0; i < length; i++) {
@@ -170,7 +170,7 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
 
     private static List<Broker> readBrokerPlaceArrayVersions3To4(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         Broker[] elements = new Broker[length];
         for (int i = 0; i < length; i++) {

@@ -81,7 +81,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static List<DescribeQuotaResponse.Quota> readQuotaArrayVersion0(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaResponse.Quota[] elements = new DescribeQuotaResponse.Quota[length];
         for (int i = 0; i < length; i++) {

@@ -13,6 +13,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.type.ObjectList;
 import dev.wirecord.type.Uuids;
 import java.util.List;
 import java.util.UUID;
@@ -75,7 +76,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static DescribeQuotaResponse readVersion0(Input in) {
         short errorCode = in.readInt16();
-        return new DescribeQuotaResponse(errorCode, null, -1L, false, List.of(), null,
+        return new DescribeQuotaResponse(errorCode, null, -1L, false, ObjectList.of(), null,
                 defaultBroker(), new int[0], Uuids.ZERO, "");
     }
 
@@ -92,7 +93,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         String message = null;
         boolean exceeded = false;
         long limit = -1L;
-        List<String> topics = List.of();
+        List<String> topics = ObjectList.of();
         DescribeQuotaResponse.Broker leader = null;
         DescribeQuotaResponse.Broker origin = null;
         int[] history = new int[0];

@@ -124,7 +124,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
 
     private static List<DescribeQuotaRequest.Entry> readEntryArrayVersion0(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaRequest.Entry[] elements = new DescribeQuotaRequest.Entry[length];
         for (int i = 0; i < length; i++) {
@@ -148,7 +148,7 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
 
     private static List<DescribeQuotaRequest.Entry> readEntryArrayVersion1(Input in, int length) {
         if (length == 0) {
-            return List.of();
+            return ObjectList.of();
         }
         DescribeQuotaRequest.Entry[] elements = new DescribeQuotaRequest.Entry[length];
         for (int i = 0; i < length; i++) {

@@ -12,6 +12,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.type.ObjectList;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -60,7 +61,7 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
     private static QuotaPlace readVersion0(Input in) {
         int port = in.readUint16();
         List<Integer> ports = ArrayReader.readUint16List(in, in.readArrayLength());
-        return new QuotaPlace(port, 4294967295L, ports, List.of());
+        return new QuotaPlace(port, 4294967295L, ports, ObjectList.of());
     }
 
     private static int writeVersion0(Output out, int at, QuotaPlace message, int version) {

@@ -11,6 +11,9 @@ public final class ObjectList<E> extends ImmutableList<E> {
 
     private static final long serialVersionUID = 1L;
 
+    // Not List.of(), which throws if it is searched for null.
+    private static final List<Object> EMPTY = new ObjectList<>(new Object[0]);
+
     // Null until a list that Kryo has restored is first read.
     private transient E[] values;
 
@@ -27,7 +30,13 @@ public final class ObjectList<E> extends ImmutableList<E> {
      * @param values the elements, none of them null
      */
     public static <E> List<E> wrap(E[] values) {
-        return values.length == 0 ? List.of() : new ObjectList<>(values);
+        return values.length == 0 ? of() : new ObjectList<>(values);
+    }
+
+    /** Returns the empty list. */
+    @SuppressWarnings("unchecked") // It has no elements.
+    public static <E> List<E> of() {
+        return (List<E>) EMPTY;
     }
 
     @Override

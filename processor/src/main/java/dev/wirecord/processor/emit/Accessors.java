@@ -138,7 +138,9 @@ final class Accessors {
     /** Returns the constructor argument for a field that is absent. */
     CodeBlock defaultArgument(StructModel owner, FieldModel field) {
         CodeBlock wire = Defaults.value(field);
-        return field.conversion().isIdentity() ? Defaults.argument(owner, field, wire) : fromWire(field, wire);
+        return field.conversion().isIdentity()
+                ? Defaults.argument(owner, field, wire, RuntimeNames.OBJECT_LIST)
+                : fromWire(field, wire);
     }
 
     private CodeBlock converting(FieldModel field, CodeBlock converted, boolean isTotal) {

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import dev.wirecord.processor.conversion.CodeScope;
@@ -42,7 +43,7 @@ final class BuilderDefaults {
     private CodeBlock argument(StructModel owner, FieldModel field) {
         return field.isConverted() && owner.overloaded()
                 ? method(field)
-                : Defaults.argument(owner, field, value(field));
+                : Defaults.argument(owner, field, value(field), ClassName.get(List.class));
     }
 
     private CodeBlock expression(FieldModel field) {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
@@ -48,9 +49,9 @@ final class DefaultStructs {
         return structs.keySet();
     }
 
-    /** An expression for the default of a field that has been added. */
+    /** Returns a builder's expression for the default of a field that has been added. */
     CodeBlock value(FieldModel field) {
-        return Defaults.value(field, structs::get);
+        return Defaults.value(field, structs::get, ClassName.get(List.class));
     }
 
     /** Methods that make a new struct at every call. */

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
@@ -9,7 +10,6 @@ import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.ScalarType;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -21,20 +21,21 @@ final class Defaults {
 
     /** An expression for the field's default in a codec. */
     static CodeBlock value(FieldModel field) {
-        return value(field, MethodNames::defaultOf);
+        return value(field, MethodNames::defaultOf, RuntimeNames.OBJECT_LIST);
     }
 
     /**
      * An expression for the field's default.
      *
      * @param structs the names of the methods that {@link DefaultStructs} emits
+     * @param lists the class whose {@code of} returns an empty list
      */
-    static CodeBlock value(FieldModel field, Function<StructModel, String> structs) {
+    static CodeBlock value(FieldModel field, Function<StructModel, String> structs, ClassName lists) {
         if (field.schema().isNullByDefault()) {
             return CodeBlock.of("null");
         }
         return switch (field.carrier()) {
-            case LIST -> CodeBlock.of("$T.of()", List.class);
+            case LIST -> CodeBlock.of("$T.of()", lists);
             case PRIMITIVE_ARRAY, BYTE_ARRAY -> CodeBlock.of("new $L[0]", elementName(field.wireType()));
             case BYTE_BUFFER -> CodeBlock.of("$T.allocate(0)", ByteBuffer.class);
             case STRUCT ->
@@ -46,7 +47,7 @@ final class Defaults {
     }
 
     /** Gives the default of a plain field its exact type, if the record has other constructors that it could fit. */
-    static CodeBlock argument(StructModel owner, FieldModel field, CodeBlock value) {
+    static CodeBlock argument(StructModel owner, FieldModel field, CodeBlock value, ClassName lists) {
         if (!owner.overloaded()) {
             return value;
         }
@@ -54,7 +55,7 @@ final class Defaults {
             return CodeBlock.of("($T) null", field.javaType());
         }
         return field.javaType() instanceof ParameterizedTypeName list
-                ? CodeBlock.of("$T.<$T>of()", List.class, list.typeArguments().get(0))
+                ? CodeBlock.of("$T.<$T>of()", lists, list.typeArguments().get(0))
                 : value;
     }
 

@@ -83,7 +83,7 @@ final class ReadEmitter {
         TypeName type = struct.valueType();
         boolean nullable = arrays.areNullable(struct);
         body.begin(nullable ? "if (length <= 0)" : "if (length == 0)");
-        body.statement(nullable ? "return length < 0 ? null : $T.of()" : "return $T.of()", List.class);
+        body.statement(nullable ? "return length < 0 ? null : $T.of()" : "return $T.of()", RuntimeNames.OBJECT_LIST);
         body.end();
         body.statement("$1T[] elements =$Wnew $1T[length]", type);
         body.begin("for (int i = 0; i < length; i++)");
