@@ -1,23 +1,40 @@
 package dev.wirecord.codec;
 
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Names the message and version in a suppressed exception, when a record's constructor throws during decoding. */
+/** Names the message, the version and any nested record in a suppressed exception, when a constructor throws during decoding. */
 final class DecodingContext extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private DecodingContext(String text) {
+    private final String message;
+
+    // Null until the exception is thrown again.
+    private volatile @Nullable String latest;
+
+    private DecodingContext(String message, String text) {
         super(text, null, false, false);
+        this.message = message;
     }
 
     /** Adds the context to {@code error}, and returns it. */
-    static RuntimeException addTo(RuntimeException error, String messageName, int version) {
-        String text = "while decoding " + messageName + " v" + version;
-        // A constructor may throw one cached exception again and again.
-        if (Stream.of(error.getSuppressed()).noneMatch(each -> text.equals(each.getMessage()))) {
-            error.addSuppressed(new DecodingContext(text));
+    static RuntimeException addTo(RuntimeException error, String messageName, int version, String record) {
+        String message = "while decoding " + messageName + " v" + version;
+        String text = message + record;
+        // A constructor may throw one cached exception again and again, which must not collect a context for each path.
+        for (Throwable each : error.getSuppressed()) {
+            if (each instanceof DecodingContext context && message.equals(context.message)) {
+                context.latest = text;
+                return error;
+            }
         }
+        error.addSuppressed(new DecodingContext(message, text));
         return error;
+    }
+
+    @Override
+    public @Nullable String getMessage() {
+        String text = latest;
+        return text != null ? text : super.getMessage();
     }
 }

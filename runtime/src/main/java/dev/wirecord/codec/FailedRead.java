@@ -43,7 +43,11 @@ final class FailedRead {
         }
         return error instanceof KafkaCodecException known
                 ? known.in(codec.name(), version)
-                : DecodingContext.addTo(error, codec.name(), version);
+                : DecodingContext.addTo(
+                        error,
+                        codec.name(),
+                        version,
+                        FailedConstructor.describe(error, codec, version, in.copy(), end));
     }
 
     private static MalformedMessageException at(MalformedMessageException first, MalformedMessageException error) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * every message: it checks the version, and adds the message's name and version to errors.
  *
  * <p>If the constructor of a message or struct throws during decoding, that exception is rethrown as it is, with a
- * suppressed exception that names the message and version.
+ * suppressed exception that names the message and version, and for a struct its record and path.
  *
  * <p>Codecs are immutable and safe for use by many threads.
  *

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -95,14 +97,90 @@ class ErrorsTest {
 
     @Test
     void constructorExceptionIsRethrownWithMessageAndVersion() {
+        assertThrows(IllegalStateException.class, () -> decode(Order.class, 0, "03 0261010100 026101ff00 00"));
         for (int i = 0; i < 2; i++) {
             assertSame(
                     NEGATIVE,
                     assertThrows(IllegalStateException.class, () -> decode(Order.class, 0, "02 026101ff00 00")));
         }
         assertEquals(
-                List.of("while decoding Order v0"),
+                List.of("while decoding Order v0, record Line at lines[0]"),
                 Stream.of(NEGATIVE.getSuppressed()).map(Throwable::getMessage).toList());
+    }
+
+    /** Throws an exception without a message for {@code code}, and one without a stack trace for its negation. */
+    private static void rejectIf(byte value, int code) {
+        if (Math.abs(value) == code) {
+            NullPointerException error = new NullPointerException();
+            if (value < 0) {
+                error.setStackTrace(new StackTraceElement[0]);
+            }
+            throw error;
+        }
+    }
+
+    record Inner(byte value) {
+        Inner {
+            rejectIf(value, 1);
+        }
+    }
+
+    record Middle(List<Inner> inners) {
+        Middle {
+            inners.forEach(inner -> rejectIf(inner.value(), 2));
+        }
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
+    record Outer(Map<Byte, Middle> middles) {
+        Outer {
+            middles.values().forEach(middle -> middle.inners().forEach(inner -> rejectIf(inner.value(), 3)));
+        }
+    }
+
+    private static String context(Class<?> type, int version, String hex) {
+        return assertThrows(NullPointerException.class, () -> decode(type, version, hex))
+                .getSuppressed()[0]
+                .getMessage();
+    }
+
+    @Test
+    void constructorExceptionNamesItsRecordAmongThoseThatEndAtOneOffset() {
+        String start = "00000001 07 00000002 00";
+        assertEquals(
+                "while decoding Outer v0, record Inner at middles[0].value.inners[1]",
+                context(Outer.class, 0, start + "01"));
+        assertEquals(
+                "while decoding Outer v0, record Middle at middles[0].value", context(Outer.class, 0, start + "02"));
+        assertEquals("while decoding Outer v0", context(Outer.class, 0, start + "03"));
+    }
+
+    @Test
+    void constructorExceptionWithoutAStackTraceNamesEveryRecordThatEndsThere() {
+        assertEquals(
+                "while decoding Outer v1, record Inner at middles[0].value.inners[0]",
+                context(Outer.class, 1, "02 07 02 ff00 00 00 00"));
+        assertEquals(
+                "while decoding Outer v0, record Inner at middles[0].value.inners[0] or Middle at middles[0].value or Outer",
+                context(Outer.class, 0, "00000001 07 00000001 fe"));
+    }
+
+    sealed interface Choice {}
+
+    @KafkaCode(0)
+    record Checked(byte value) implements Choice {
+        Checked {
+            rejectIf(value, 1);
+        }
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+    record Vote(Choice choice, int after) {}
+
+    @Test
+    void constructorExceptionNamesTheCaseAlthoughTheRestIsTruncated() {
+        assertEquals(
+                "while decoding Vote v0, record Checked at choice.checked", context(Vote.class, 0, "01 00 03 01 0100"));
     }
 
     @KafkaStruct(name = "url")

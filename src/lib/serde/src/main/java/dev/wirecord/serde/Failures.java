@@ -2,6 +2,8 @@ package dev.wirecord.serde;
 
 import dev.wirecord.error.KafkaCodecException;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,15 @@ final class Failures {
         return topic == null ? "" : " " + preposition + " topic " + topic;
     }
 
-    // An exception from a record's constructor may have no message, so its class is included.
+    // An exception from a record's constructor may have no message, so its class is included. The codec names the
+    // record in a suppressed exception.
     private static String describe(Exception cause) {
-        return cause instanceof KafkaCodecException ? String.valueOf(cause.getMessage()) : cause.toString();
+        if (cause instanceof KafkaCodecException) {
+            return String.valueOf(cause.getMessage());
+        }
+        return cause
+                + Stream.of(cause.getSuppressed())
+                        .map(context -> " (" + context.getMessage() + ")")
+                        .collect(Collectors.joining());
     }
 }
