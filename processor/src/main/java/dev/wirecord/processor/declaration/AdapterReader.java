@@ -5,9 +5,11 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.AdapterConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.TypeProblem;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -58,6 +60,40 @@ final class AdapterReader implements Adapter {
         report(
                 "static toWire for " + TypeNames.simple(type),
                 "W toWire(" + wanted + " value)` and `static " + wanted + " fromWire(W wire)");
+    }
+
+    /** Returns what the adapter lacks if it has a {@code toWire} that is not static, or none at all. */
+    Optional<String> defect() {
+        return defect(parameter -> true);
+    }
+
+    /** Returns what the adapter lacks, if it may have been meant for this type. */
+    Optional<String> defectFor(TypeMirror type) {
+        return defect(parameter -> isSame(parameter, type));
+    }
+
+    private Optional<String> defect(Predicate<TypeMirror> isWanted) {
+        if (context.noteUnresolved(adapter.value()) || !(adapter.value() instanceof DeclaredType declared)) {
+            return Optional.empty();
+        }
+        List<ExecutableElement> all =
+                ElementFilter.methodsIn(context.elements().getAllMembers((TypeElement) declared.asElement())).stream()
+                        .filter(AdapterReader::isToWire)
+                        .toList();
+        if (all.isEmpty() && methods.stream().noneMatch(AdapterReader::isToWire)) {
+            return Optional.of("has no toWire with one parameter");
+        }
+        return all.stream()
+                .filter(method -> !method.getModifiers().contains(Modifier.STATIC))
+                .map(method -> method.getParameters().get(0).asType())
+                .filter(isWanted)
+                .map(parameter -> "has a toWire(" + TypeNames.simple(parameter) + ") that is not static")
+                .min(Comparator.naturalOrder());
+    }
+
+    private static boolean isToWire(ExecutableElement method) {
+        return method.getSimpleName().contentEquals("toWire")
+                && method.getParameters().size() == 1;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -33,6 +34,28 @@ final class Adapters {
                     TypeNames.qualified(named.value()),
                     BuiltInAdapter.of(context, named, synthetic).orElseGet(() -> new AdapterReader(context, named)));
         }
+        // A note, because a record whose types have an encoding without the adapter has always compiled.
+        custom().forEach(each -> each.defect()
+                .ifPresent(defect ->
+                        context.report(each.adapter().anchor(), TypeProblem.ADAPTER_UNUSABLE, name(each), defect)));
+    }
+
+    private Stream<AdapterReader> custom() {
+        return ofMessage.values().stream()
+                .filter(AdapterReader.class::isInstance)
+                .map(AdapterReader.class::cast);
+    }
+
+    private static String name(Adapter adapter) {
+        return TypeNames.simple(adapter.adapter().value());
+    }
+
+    /** Returns what to use for a type without an encoding. It names a listed adapter that may have been meant for it. */
+    String hintFor(TypeMirror type) {
+        return custom().flatMap(each ->
+                        each.defectFor(type).map(defect -> TypeHints.forListed(name(each), defect, type)).stream())
+                .findFirst()
+                .orElseGet(() -> TypeHints.forType(type));
     }
 
     /** Returns the matcher for the types in a component; empty if its own adapter is unresolved or matches nothing. */

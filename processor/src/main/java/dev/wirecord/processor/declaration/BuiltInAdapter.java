@@ -6,6 +6,7 @@ import dev.wirecord.processor.conversion.JsonConversion;
 import dev.wirecord.processor.conversion.TextConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import dev.wirecord.processor.diagnostic.Located;
+import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.ScalarType;
@@ -60,6 +61,13 @@ record BuiltInAdapter(
 
     @Override
     public void reportNoMatch(TypeMirror type) {
+        Optional<TypeMirror> node =
+                Adapter.candidates(type).filter(TypeHints::isJackson3Node).findFirst();
+        if (node.isPresent()) {
+            context.report(
+                    adapter.anchor(), Problem.UNSUPPORTED_TYPE, TypeNames.simple(type), TypeHints.forType(node.get()));
+            return;
+        }
         context.report(
                 adapter.anchor(),
                 TypeProblem.ADAPTER_TARGET,

@@ -38,8 +38,26 @@ final class TypeHints {
         if (Stream.of(JsonConversion.values()).anyMatch(json -> json.javaType().equals(name))) {
             return ADAPTER + ": dev.wirecord.json.AsJson, from wirecord-json, stores JSON values" + naming("AsJson");
         }
-        return ADAPTER + ": a class X with `static W toWire(" + simple + ")` and `static " + simple
-                + " fromWire(W)` for a supported type W" + naming("X");
+        if (isJackson3Node(type)) {
+            return ADAPTER
+                    + " that converts it to a String, or declare it as Object or Map<String, Object> with AsJson. AsJson takes only the JsonNode of Jackson 2 (com.fasterxml.jackson.databind), because it is built on that version";
+        }
+        return ADAPTER + ": a class X with " + methods(simple) + naming("X");
+    }
+
+    /** Returns whether the type is a node of Jackson 3, which has the same simple name as that of Jackson 2. */
+    static boolean isJackson3Node(TypeMirror type) {
+        return TypeNames.qualified(type).equals("tools.jackson.databind.JsonNode");
+    }
+
+    /** Returns the hint for a type that a listed adapter fails to convert. */
+    static String forListed(String adapter, String defect, TypeMirror type) {
+        return ADAPTER + " with static methods: " + adapter + " is in `adapters`, but " + defect + ". Give it "
+                + methods(TypeNames.simple(type));
+    }
+
+    private static String methods(String type) {
+        return "`static W toWire(" + type + ")` and `static " + type + " fromWire(W)` for a supported type W";
     }
 
     private static String naming(String adapter) {

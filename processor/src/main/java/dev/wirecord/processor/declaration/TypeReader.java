@@ -242,7 +242,7 @@ final class TypeReader {
                 : records.apply(element, use.anchor());
     }
 
-    private static JavaType unsupported(TypeMirror type) {
-        return JavaType.unsupported(TypeName.get(type), TypeHints.forType(type));
+    private JavaType unsupported(TypeMirror type) {
+        return JavaType.unsupported(TypeName.get(type), adapters.hintFor(type));
     }
 }
