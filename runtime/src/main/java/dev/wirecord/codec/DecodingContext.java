@@ -1,5 +1,6 @@
 package dev.wirecord.codec;
 
+import dev.wirecord.io.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 /** Names the message, the version and any nested record in a suppressed exception, when a constructor throws during decoding. */
@@ -17,10 +18,16 @@ final class DecodingContext extends RuntimeException {
         this.message = message;
     }
 
-    /** Adds the context to {@code error}, and returns it. */
-    static RuntimeException addTo(RuntimeException error, String messageName, int version, String record) {
-        String message = "while decoding " + messageName + " v" + version;
-        String text = message + record;
+    /**
+     * Adds the context to {@code error}, and returns it.
+     *
+     * @param again a reader at the start of the message
+     * @param end the offset at which the codec stopped
+     */
+    static RuntimeException addTo(
+            RuntimeException error, MessageCodec<?> codec, int version, ByteReader again, int end) {
+        String message = "while decoding " + codec.name() + " v" + version;
+        String text = message + FailedConstructor.describe(error, codec, version, again, end);
         // A constructor may throw one cached exception again and again, which must not collect a context for each path.
         for (Throwable each : error.getSuppressed()) {
             if (each instanceof DecodingContext context && message.equals(context.message)) {

@@ -43,11 +43,7 @@ final class FailedRead {
         }
         return error instanceof KafkaCodecException known
                 ? known.in(codec.name(), version)
-                : DecodingContext.addTo(
-                        error,
-                        codec.name(),
-                        version,
-                        FailedConstructor.describe(error, codec, version, in.copy(), end));
+                : DecodingContext.addTo(error, codec, version, in.copy(), end);
     }
 
     private static MalformedMessageException at(MalformedMessageException first, MalformedMessageException error) {
