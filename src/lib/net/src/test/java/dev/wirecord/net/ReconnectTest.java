@@ -275,12 +275,13 @@ class ReconnectTest {
     void theGracefulCloseOfAnotherServerSuggestsNoReason() throws Exception {
         KafkaServer server = start(KafkaServer.builder());
         KafkaConnection client = opened(KafkaConnection.open(server.address()));
+        Future<?> call = client.send(heartbeat(STUCK));
+        Await.until("the call", () -> handled.contains(STUCK));
 
-        assertTrue(server.closeGracefully(Duration.ofSeconds(30)));
-        Await.until("the close", () -> !client.isOpen());
+        assertFalse(server.closeGracefully(Duration.ZERO));
         assertEquals(
                 "The connection to " + server.address() + " was lost: the broker closed it",
-                failure(client.send(heartbeat(1))).getMessage());
+                failure(call).getMessage());
     }
 
     @Test

@@ -13,6 +13,7 @@ final class ConnectionErrors {
     private final Endpoint broker;
     private final boolean usesTls;
     private volatile boolean hasResponse;
+    private volatile boolean mayLackAuthentication;
 
     ConnectionErrors(Endpoint broker, boolean usesTls) {
         this.broker = broker;
@@ -23,6 +24,14 @@ final class ConnectionErrors {
         if (!hasResponse) { // avoids a volatile write per response
             hasResponse = true;
         }
+        if (mayLackAuthentication) {
+            mayLackAuthentication = false;
+        }
+    }
+
+    /** Notes that the listener may require SASL, which the next response disproves. */
+    void suspectMissingAuthentication() {
+        mayLackAuthentication = true;
     }
 
     /** Returns whether the broker may still reject the client certificate: in TLS 1.3 the client's handshake ends first. */
@@ -30,16 +39,14 @@ final class ConnectionErrors {
         return usesTls && !hasResponse;
     }
 
-    /**
-     * Returns the failure for a connection that the broker closed between responses.
-     *
-     * @param mayLackAuthentication whether a client without SASL awaits its first response other than ApiVersions
-     */
-    IOException endOfStream(boolean mayLackAuthentication) {
+    /** Returns the failure for a connection that the broker closed between responses. */
+    IOException endOfStream(boolean hasPendingRequest) {
         if (hasResponse) {
             // A shutdown, a rejected request and an idle timeout all look the same.
             return lost(new EOFException("the broker closed it"
-                    + (mayLackAuthentication ? " at the first request (does the listener require SASL?)" : "")));
+                    + (mayLackAuthentication && hasPendingRequest
+                            ? " at the first request (does the listener require SASL?)"
+                            : "")));
         }
         if (usesTls) {
             return lost(closedAfterTlsHandshake());

@@ -1,6 +1,5 @@
 package dev.wirecord.net.internal.client;
 
-import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
@@ -100,8 +99,15 @@ public final class InFlightRequests {
         return inFlight;
     }
 
-    /** Starts to enforce the request timeout, and to report unsent requests. The handshake has its own deadline and failures. */
-    void endHandshake() {
+    /**
+     * Starts to enforce the request timeout, and to report unsent requests. The handshake has its own deadline and failures.
+     *
+     * @param offersSasl whether the broker advertises SaslHandshake
+     */
+    void endHandshake(boolean offersSasl) {
+        if (offersSasl && config.sasl() == null) {
+            errors.suspectMissingAuthentication();
+        }
         synchronized (this) {
             reportsUnsent = config.reconnects();
             if (reportsUnsent && failure != null) {
@@ -270,13 +276,11 @@ public final class InFlightRequests {
 
     private void readResponses(ThrottleTimes throttleTimes) throws IOException {
         FrameInput frames = FrameInput.responses(transport.in());
-        boolean mayBeUnauthenticated = config.sasl() == null;
         while (frames.next(LIMITS)) {
             errors.responseReceived();
             ByteBuffer frame = frames.whole();
             Exchange exchange = conversation.response(frame);
             conversation.answer(exchange, frame);
-            mayBeUnauthenticated &= exchange.id().apiKey() == ApiKeys.API_VERSIONS;
             int throttleMs = throttleTimes.millis(exchange.id(), frame);
             if (throttleMs > 0) {
                 clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
@@ -286,7 +290,7 @@ public final class InFlightRequests {
             }
             remove(exchange).ifPresent(call -> call.complete(frame));
         }
-        end(errors.endOfStream(mayBeUnauthenticated && oldest().isPresent()));
+        end(errors.endOfStream(oldest().isPresent()));
     }
 
     /** Removes a pending call. Returns empty if the connection was closed meanwhile. */

@@ -4,6 +4,7 @@ import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.NegotiatedVersions;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
@@ -63,7 +64,7 @@ final class SocketClient implements Client {
                                 config.requestTimeout())
                         .authenticate(ClientHandshake.initial(inFlight, clientId, deadline));
             }
-            inFlight.endHandshake();
+            inFlight.endHandshake(brokerVersions.stream().anyMatch(api -> api.apiKey() == ApiKeys.SASL_HANDSHAKE));
             return new SocketClient(inFlight, config, brokerVersions);
         } catch (Throwable e) {
             inFlight.close();
