@@ -13,10 +13,11 @@
 
   <artifactId>wirecord-jmh</artifactId>
   <name>Wirecord benchmarks</name>
-  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson, Connect, Flink and codecs written by hand. Never shipped.</description>
+  <description>Measures codecs against kafka-clients, Protobuf, Avro, Fory, SBE, Jackson, Connect, Flink, grpc-java and codecs written by hand. Never shipped.</description>
 
   <properties>
     <fory.version>1.6.0</fory.version>
+    <grpc.version>1.85.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Brings Agrona 1.23, which needs no JVM options, unlike Agrona 2. -->
     <sbe.version>1.33.2</sbe.version>
@@ -98,6 +99,21 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+      <version>${grpc.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-protobuf</artifactId>
+      <version>${grpc.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-stub</artifactId>
+      <version>${grpc.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.avro</groupId>

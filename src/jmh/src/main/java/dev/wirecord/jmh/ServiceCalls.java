@@ -1,0 +1,100 @@
+package dev.wirecord.jmh;
+
+import dev.wirecord.jmh.service.GrpcQuotes;
+import dev.wirecord.jmh.service.QuoteService;
+import dev.wirecord.jmh.service.WirecordQuotes;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/** Calls to a service over one loopback connection, against grpc-java with Protobuf. Every response is checked. */
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+public class ServiceCalls {
+
+    private static final int IN_FLIGHT = 100;
+    private static final int IMMEDIATE_CALLS = 2000;
+    private static final int SLOW_CALLS = 200;
+
+    /** The JIT shares the cores with client and server, and needs several seconds for either side. */
+    private static final int WARMUP_TURNS = 150;
+
+    /** Both services, with a handler that responds at once. */
+    @State(Scope.Thread)
+    public static class Immediate {
+        QuoteService ours;
+        QuoteService grpc;
+
+        int delayMs() {
+            return 0;
+        }
+
+        @Setup
+        public void setUp() throws IOException {
+            ours = new WirecordQuotes(delayMs());
+            grpc = new GrpcQuotes(delayMs());
+        }
+
+        @TearDown
+        public void tearDown() {
+            ours.close();
+            grpc.close();
+        }
+    }
+
+    /** Both services, with an asynchronous handler of 50 ms. */
+    @State(Scope.Thread)
+    public static class Slow extends Immediate {
+        @Override
+        int delayMs() {
+            return 50;
+        }
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long immediateOurs(Immediate state) throws InterruptedException {
+        return state.ours.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long immediateBaseline(Immediate state) throws InterruptedException {
+        return state.grpc.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(SLOW_CALLS)
+    public long slowOurs(Slow state) throws InterruptedException {
+        return state.ours.callMany(SLOW_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(SLOW_CALLS)
+    public long slowBaseline(Slow state) throws InterruptedException {
+        return state.grpc.callMany(SLOW_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @Warmup(iterations = WARMUP_TURNS)
+    public long singleOurs(Immediate state) {
+        return state.ours.callOnce();
+    }
+
+    @Benchmark
+    @Warmup(iterations = WARMUP_TURNS)
+    public long singleBaseline(Immediate state) {
+        return state.grpc.callOnce();
+    }
+}

@@ -1,0 +1,106 @@
+package dev.wirecord.jmh.service;
+
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/** A server on the loopback interface and one connection to it. Subclasses supply the library, and this class the work. */
+public abstract class QuoteService implements AutoCloseable {
+
+    /** Reported in place of a price if a call fails. */
+    static final long FAILED = -1;
+
+    private static final List<String> CUSTOMERS = List.of("till-7", "web-shop-frontend", "Zo\u00eb M\u00fcller", "");
+    private static final List<String> ITEMS = List.of(
+            "tea",
+            "espresso beans, 1 kg",
+            "\u0447\u0430\u0439",
+            "SKU-0000-4711-0815-2026-12",
+            "oat milk, barista edition");
+
+    private final int delayMs;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private long nextId;
+
+    QuoteService(int delayMs) {
+        this.delayMs = delayMs;
+    }
+
+    /** Starts a call, which reports its price or {@link #FAILED}. */
+    abstract void start(long id, String customer, String item, int quantity, LongConsumer onPrice);
+
+    /** Makes a call with the library's blocking API, and returns its price. */
+    abstract long call(long id, String customer, String item, int quantity);
+
+    /** Runs a handler's last step, at once or after the delay. */
+    final void respond(Runnable step) {
+        if (delayMs == 0) {
+            step.run();
+        } else {
+            var unused = timer.schedule(step, delayMs, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    static long price(String item, int quantity) {
+        return 100L * item.length() * quantity;
+    }
+
+    /** Makes one call and waits for it. */
+    public final long callOnce() {
+        long id = nextId++;
+        return require(price(item(id), quantity(id)), call(id, customer(id), item(id), quantity(id)));
+    }
+
+    /** Makes calls from this thread, with a limit on those in flight, and waits for all. */
+    public final long callMany(int calls, int inFlight) throws InterruptedException {
+        Semaphore window = new Semaphore(inFlight);
+        AtomicLong total = new AtomicLong();
+        LongConsumer onPrice = cents -> {
+            total.addAndGet(cents);
+            window.release();
+        };
+        long expected = 0;
+        for (int i = 0; i < calls; i++) {
+            long id = nextId++;
+            expected += price(item(id), quantity(id));
+            acquire(window, 1);
+            start(id, customer(id), item(id), quantity(id), onPrice);
+        }
+        acquire(window, inFlight);
+        return require(expected, total.get());
+    }
+
+    private static void acquire(Semaphore window, int permits) throws InterruptedException {
+        if (!window.tryAcquire(permits, 1, TimeUnit.MINUTES)) {
+            throw new IllegalStateException("a call has had no response for a minute");
+        }
+    }
+
+    private static long require(long expected, long cents) {
+        if (cents != expected) {
+            throw new IllegalStateException("the price must be " + expected + ", but was " + cents);
+        }
+        return cents;
+    }
+
+    private static String customer(long id) {
+        return CUSTOMERS.get((int) (id % CUSTOMERS.size()));
+    }
+
+    private static String item(long id) {
+        return ITEMS.get((int) (id % ITEMS.size()));
+    }
+
+    private static int quantity(long id) {
+        return 1 + (int) (id % 331);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.wirecord.jmh.service;
+
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.KafkaServer;
+import dev.wirecord.net.filter.Filter;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/** The service as the guide builds it. */
+public final class WirecordQuotes extends QuoteService {
+
+    @KafkaMessage(apiKey = 1100, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    public record QuoteRequest(long id, String customer, String item, int quantity)
+            implements KafkaRequest<QuoteResponse> {}
+
+    @KafkaMessage(apiKey = 1100, type = MessageType.RESPONSE, versions = "0", flexible = "0+")
+    public record QuoteResponse(KafkaError error, long id, String item, long cents) {}
+
+    private final KafkaServer server;
+    private final KafkaConnection connection;
+
+    /** Starts a server whose handler responds after a delay, and connects to it. */
+    public WirecordQuotes(int delayMs) {
+        super(delayMs);
+        server = KafkaServer.service()
+                .filter(Filter.serve(QuoteRequest.class, (request, context) -> quote(request)))
+                .start();
+        connection = KafkaConnection.to(server.address()).reconnect(true).open();
+    }
+
+    private CompletableFuture<QuoteResponse> quote(QuoteRequest request) {
+        CompletableFuture<QuoteResponse> response = new CompletableFuture<>();
+        respond(() -> response.complete(new QuoteResponse(
+                KafkaError.NONE, request.id(), request.item(), price(request.item(), request.quantity()))));
+        return response;
+    }
+
+    @Override
+    void start(long id, String customer, String item, int quantity, LongConsumer onPrice) {
+        var unused = connection
+                .send(new QuoteRequest(id, customer, item, quantity))
+                .whenComplete((response, error) -> onPrice.accept(error == null ? response.cents() : FAILED));
+    }
+
+    @Override
+    long call(long id, String customer, String item, int quantity) {
+        return connection
+                .send(new QuoteRequest(id, customer, item, quantity))
+                .join()
+                .cents();
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+        server.close();
+        super.close();
+    }
+}
